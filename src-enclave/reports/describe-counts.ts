@@ -15,7 +15,7 @@ function linesOf({ head, rows }: WordedTable): readonly string[] {
 }
 
 export function countLines(count: CountView, terms: StudyTerms): readonly string[] {
-  const { title, headline, doubt, warning, table, notes } = describeCount(count, terms, 'en');
+  const { title, headline, doubt, warning, table, notes } = describeCount(count, terms, 'en', { isTerminal: true });
   const heading = `${title}${title.endsWith('?') ? '' : ':'} ${headline}${doubt ? ` ${doubt.text}` : ''}`;
   return [
     heading,

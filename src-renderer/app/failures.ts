@@ -45,7 +45,7 @@ export function describeFailure(t: TFunction, failure: FailureRecord): FailureMe
     todo: t(`${words}.todo`),
     code: publicCode(cause),
     detail: detailOf(failure),
-    isEnglish: translated(failure) === null,
+    isEnglish: languageOf(i18next.language) === 'en' || translated(failure) === null,
   };
 }
 

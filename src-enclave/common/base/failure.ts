@@ -96,6 +96,14 @@ export type Wording<Code = string> =
   | Phrase<Code>
   | readonly Wording<Code>[];
 
+/** A failure's message as English text for the terminal, and as a sentence of the catalogue, which the app words and translates. */
+export type FailureMessage = { readonly text: string; readonly sentence: Phrase };
+
+/** Pairs a text with a key of the failure catalogue. It is for code that lies below the catalogue's layer, or that builds its own text. */
+export function translatable(text: string, key: string, args?: Phrase['args']): FailureMessage {
+  return { text, sentence: { code: `failures.${key}`, ...(args && { args }) } };
+}
+
 export type FailureOptions = ErrorOptions & { readonly withdrawal?: string; readonly sentence?: Phrase | undefined };
 
 export class Failure extends Error {
@@ -105,11 +113,11 @@ export class Failure extends Error {
   readonly withdrawal: string | null;
   readonly #sentence: Phrase | undefined;
 
-  constructor(code: FailureCode, message: string, options: FailureOptions = {}) {
-    super(message, options);
+  constructor(code: FailureCode, message: string | FailureMessage, options: FailureOptions = {}) {
+    super(typeof message === 'string' ? message : message.text, options);
     this.code = code;
     this.withdrawal = options.withdrawal ?? null;
-    this.#sentence = options.sentence;
+    this.#sentence = typeof message === 'string' ? options.sentence : message.sentence;
   }
 
   /** The message in a form that the app can translate. It is not an own property, so printing or serialising the error leaves it out. */
@@ -132,11 +140,13 @@ export function failureFromRecord({ code, detail, sentence }: PlainFailure, opti
   return new Failure(known, detail, { ...options, sentence });
 }
 
+export const cancellation = (): Failure => new Failure('cancelled', translatable('Stopped on request.', 'stopped'));
+
 /** Throws if the signal is aborted: the signal's reason if that is a Failure, otherwise Failure `cancelled`. */
 export function throwIfCancelled(signal: AbortSignal | undefined): void {
   if (signal?.aborted !== true) return;
   const reason: unknown = signal.reason;
-  throw reason instanceof Failure ? reason : new Failure('cancelled', 'Stopped on request.');
+  throw reason instanceof Failure ? reason : cancellation();
 }
 
 /** True if the error was caused by aborting `signal`, either directly or through an operation that was waiting on it. */
@@ -179,9 +189,11 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
         translatedAs('fileLocked'),
       );
     case 'ERR_DLOPEN_FAILED':
-      return new Failure('library-missing', `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`, {
-        cause: error,
-      });
+      return new Failure(
+        'library-missing',
+        `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`,
+        translatedAs(process.platform === 'win32' ? 'libraryMissingOnWindows' : 'libraryMissing'),
+      );
     default:
       return error;
   }
@@ -199,7 +211,7 @@ export function libraryRemedy(platform: string = process.platform): string {
 }
 
 /** Returns the result of `work`. Any error that it throws is wrapped in a Failure with this code and message. */
-export function orFail<T>(code: FailureCode, message: string, work: () => T): T {
+export function orFail<T>(code: FailureCode, message: string | FailureMessage, work: () => T): T {
   try {
     return work();
   } catch (error) {

@@ -29,7 +29,7 @@ import { sayAuroc } from './case-messages.ts';
 import { fieldLines } from './field-messages.ts';
 import { sayTrivialLead, writtenMessages } from './generation-messages.ts';
 import { labelMessages } from './label-messages.ts';
-import { renderNote } from './note-messages.ts';
+import { noteOf, renderNote } from './note-messages.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { renderMessage, messagesOf, sentence } from './sentence.ts';
@@ -94,6 +94,7 @@ function describeFeasibility(
   hospitals: readonly string[],
   terms: StudyTerms,
   language: ResultLanguage,
+  isTerminal: boolean,
 ): Described {
   const say = words[language];
   const { count } = resultNumbers(language);
@@ -133,7 +134,7 @@ function describeFeasibility(
       ...precision,
       scarce(training).length > 0 && say.fewToLearn({ cases: minCasesForVerdict, labels: scarce(training) }),
       run && renderMessage(sizeSentence(run, people ?? 0) ?? costSentence(run, people ?? 0), language),
-      rare && renderNote(rare, language),
+      rare && (isTerminal ? noteOf(rare.code, rare.args).message : renderNote(rare, language)),
       isRounded && say[terms.counts?.hidesSmallCounts ? 'approximate' : 'rounded']({ smallest: minShownCount }),
       say.inSum({ names: hospitals }),
     ]),
@@ -300,12 +301,17 @@ function describeFigures(
   };
 }
 
-export function describeCount(count: CountView, terms: StudyTerms, language: ResultLanguage): WordedCount {
+export function describeCount(
+  count: CountView,
+  terms: StudyTerms,
+  language: ResultLanguage,
+  { isTerminal = false } = {},
+): WordedCount {
   const say = words[language];
   const { topic, feasibility, hospitals, deadline, state } = count;
   const title = say.titles[topic === 'results' && count.pooled ? 'pooled' : topic];
   const described = feasibility
-    ? describeFeasibility(feasibility, hospitals, terms, language)
+    ? describeFeasibility(feasibility, hospitals, terms, language, isTerminal)
     : describeFigures(count, terms, language);
   if (described !== null) return { title, ...described };
   const atDeadline = needsAllHospitals(terms, topic) ? say.untilAll : say.until;

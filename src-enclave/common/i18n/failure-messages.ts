@@ -1,29 +1,35 @@
-// Builds failures from the catalogue, and translates them for the app. A failure's message is always English, and its sentence is the same
-// message as a key with arguments. The catalogue's index does not list these sections, so that a server's bundle does not contain them.
+// Builds failures from the catalogue, and words them for the app. A failure's message is the English text for the terminal, and its sentence
+// is the same message as a key with arguments. The catalogue's index does not list these sections, and code that a server runs must use
+// shared-failure.ts instead of this file.
 //
-// The German messages are shown only in the app. They therefore leave out the advice about flags, which the app also removes from the
-// English ones.
+// A remedy names a flag in the terminal, and a field or button in the app. It either refers to en/controls.ts, which has both names, or the
+// message has a second wording whose key ends in `_terminal`.
 
-import { Failure, type FailureCode, type FailureOptions, type Phrase, type Wording } from '../base/failure.ts';
+import {
+  Failure,
+  type FailureCode,
+  type FailureMessage,
+  type FailureOptions,
+  type Phrase,
+  type Wording,
+} from '../base/failure.ts';
 import type { FailureRecord } from '../schemas/results/run-record.ts';
 import { failures as de } from './de/failures.ts';
 import { failures as en } from './en/failures.ts';
+import type { ArgumentsIn, KeyIn } from './message.ts';
 import type { DataNote } from './note-messages.ts';
 import { render, renderCode } from './render.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { catalogues, type messagesIn } from './sentence.ts';
+import { catalogues } from './sentence.ts';
 
 const texts = {
   en: { language: 'en', catalogue: { ...catalogues.en, failures: en } },
   de: { language: 'de', catalogue: { ...catalogues.de, failures: de } },
 } as const;
 
-type Words = ReturnType<typeof messagesIn<typeof en>>;
-export type FailureKey = keyof Words;
+export type FailureKey = KeyIn<typeof en>;
 /** The arguments that the message of a key needs. */
-export type ArgumentsOf<Key extends FailureKey> = Words[Key] extends (args: infer Args) => string
-  ? [args: { readonly [Name in keyof Args]: Wording }]
-  : [args?: Readonly<Record<string, never>>];
+export type ArgumentsOf<Key extends FailureKey> = ArgumentsIn<typeof en, Key>;
 
 /** Returns a message, or a part of one that another message takes as an argument. */
 export function phrase<Key extends FailureKey>(key: Key, ...args: ArgumentsOf<Key>): Phrase;
@@ -43,23 +49,45 @@ export function failureFor(code: FailureCode, key: string, args: Phrase['args'] 
 
 /** Works like `failureFor`, for a message that is already built. */
 export const failureWith = (code: FailureCode, said: Phrase, options?: FailureOptions): Failure =>
-  new Failure(code, inEnglish(said), { ...options, sentence: sentenceOf(said) });
+  new Failure(code, messageWith(said), options);
 
-/** Puts text that exists only in English into the English message, and `other` into its translations. */
+const messageWith = (said: Phrase): FailureMessage => ({ text: inEnglish(said), sentence: sentenceOf(said) });
+
+/** Returns the message for a failure that other code builds, such as `orFail` or a subclass of `Failure`. */
+export function failureMessage<Key extends FailureKey>(key: Key, ...args: ArgumentsOf<Key>): FailureMessage;
+export function failureMessage(key: string, args: Phrase['args'] = {}): FailureMessage {
+  return messageWith({ code: `failures.${key}`, args });
+}
+
+const englishOnly = 'failures.englishOnly';
+const terminalOnly = 'failures.terminalOnly';
+
+/** Puts text that exists only in English into the English message, and `other` into its translations. The text must not name a flag. */
 export const englishOr = (english: string, other: Wording = ''): Phrase => ({
-  code: 'failures.englishOnly',
+  code: englishOnly,
   args: { value: english, other },
 });
 
-/** Returns the form of a message that is stored and translated. `changeText` is applied to each literal argument. */
-export function sentenceOf({ code, args = {} }: Phrase, changeText = (text: string) => text): Phrase {
+/** Puts text into the terminal's message only, and `other` into the app's. The text is neither stored nor sent to the app. */
+export const terminalOr = (terminal: string, other: Wording = ''): Phrase => ({
+  code: terminalOnly,
+  args: { value: terminal, other },
+});
+
+/** Replaces each part that has the code `dropped` by its alternative. `changeText` is applied to each literal argument. */
+function without(dropped: string, { code, args = {} }: Phrase, changeText = (text: string) => text): Phrase {
   const kept = (part: Wording): Wording => {
     if (typeof part === 'string') return changeText(part);
     if (typeof part !== 'object' || part === null) return part ?? null;
     if (!('code' in part)) return part.map(kept);
-    return part.code === 'failures.englishOnly' ? kept(part.args?.['other']) : sentenceOf(part, changeText);
+    return part.code === dropped ? kept(part.args?.['other']) : without(dropped, part, changeText);
   };
   return { code, args: Object.fromEntries(Object.entries(args).map(([name, part]) => [name, kept(part)])) };
+}
+
+/** Returns the form of a message that is stored and sent to the app. `changeText` is applied to each literal argument. */
+export function sentenceOf(said: Phrase, changeText?: (text: string) => string): Phrase {
+  return without(terminalOnly, said, changeText);
 }
 
 /** Returns a number that is formatted in English, such as `1.5 GB`, as an argument that other languages write in their own way. */
@@ -78,11 +106,12 @@ export function notesPhrase([note, ...others]: readonly DataNote[]): Wording {
     const ids = String(value).split(', ');
     return [name, ids.map((id) => ({ code: `sourceKinds.${id}` }))];
   });
-  const first = englishOr(note.message, { code: `notes.${note.code}`, args: Object.fromEntries(args) });
+  const first = terminalOr(note.message, { code: `notes.${note.code}`, args: Object.fromEntries(args) });
   return others.length === 0 ? first : phrase('both', { first, second: notesPhrase(others) });
 }
 
-export const inEnglish = (said: Wording): string => render(said, texts.en);
+/** Renders a message for the terminal. */
+export const inEnglish = (said: Wording): string => render(said, { ...texts.en, isTerminal: true });
 
 function isKnown(part: Wording): boolean {
   if (typeof part !== 'object' || part === null) return true;
@@ -90,6 +119,8 @@ function isKnown(part: Wording): boolean {
   return renderCode(part.code, {}, texts.en) !== null && Object.values(part.args ?? {}).every(isKnown);
 }
 
-/** Returns null if `detail` must be shown: in English, or if the failure has no sentence that this version of Cloister knows. */
-export const translatedFailure = ({ sentence }: FailureRecord, language: ResultLanguage): string | null =>
-  language !== 'en' && sentence !== undefined && isKnown(sentence) ? render(sentence, texts[language]) : null;
+/** Returns the app's wording of a failure. Returns null if it has no sentence that this version knows, so that `detail` must be shown. */
+export function translatedFailure({ sentence }: FailureRecord, language: ResultLanguage): string | null {
+  if (sentence === undefined || !isKnown(sentence)) return null;
+  return render(language === 'en' ? sentence : without(englishOnly, sentence), texts[language]);
+}

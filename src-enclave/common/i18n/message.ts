@@ -4,6 +4,20 @@ import type { Phrase, Wording } from '../base/failure.ts';
 import type { Catalogue } from './en/index.ts';
 
 export type Stem<Key> = Key extends `${infer Both}_${'one' | 'other'}` ? Both : Key;
+/** The names of the placeholders in a template. */
+export type Names<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
+  ? (Name extends `${infer Bare},${string}` ? Bare : Name) | Names<Rest>
+  : never;
+/** The messages of a section. A message can have several templates: for singular and plural, or for the terminal. */
+export type KeyIn<Section> = Exclude<Stem<keyof Section & string>, `${string}_terminal`>;
+type NamesIn<Section, Key extends string> =
+  | Names<Section[keyof Section & (Key | `${Key}_${'one' | 'other' | 'terminal'}`)]>
+  | (Key extends keyof Section ? never : 'count');
+/** The arguments that the templates of a message need. */
+export type ArgumentsIn<Section, Key extends string> = [NamesIn<Section, Key>] extends [never]
+  ? [args?: Readonly<Record<string, never>>]
+  : [args: Readonly<Record<NamesIn<Section, Key>, Wording>>];
+
 type Codes<Part> = {
   [Key in keyof Part & string]: Part[Key] extends string ? Stem<Key> : `${Key}.${Codes<Part[Key]>}`;
 }[keyof Part & string];

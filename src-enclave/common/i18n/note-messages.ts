@@ -4,24 +4,28 @@ import type { z } from 'zod';
 import type { codedNoteSchema, dataNoteSchema } from '../schemas/datasets/notes.ts';
 import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { messageFor } from './sentence.ts';
+import { messageFor, terminalMessageFor } from './sentence.ts';
 
 export type CodedNote = Readonly<z.infer<typeof codedNoteSchema>>;
 export type DataNote = Readonly<z.infer<typeof dataNoteSchema>>;
 
-/** Returns a note's text, or null for an unknown code from a newer version of Cloister. */
-export function renderNote({ code, args }: CodedNote, language: ResultLanguage): string | null {
+function writtenArgs(args: CodedNote['args'], language: ResultLanguage): CodedNote['args'] {
   const named = (ids: string | number = ''): string =>
     formatIn(language).list(
       String(ids)
         .split(', ')
         .map((id) => messageFor(`sourceKinds.${id}`, {}, language) ?? id),
     );
-  const written = { kind: named(args['kind']), kinds: named(args['kinds']), line: String(args['line'] ?? '') };
-  return messageFor(`notes.${code}`, { ...args, ...written }, language);
+  return { ...args, kind: named(args['kind']), kinds: named(args['kinds']), line: String(args['line'] ?? '') };
+}
+
+/** Returns a note's text, or null for an unknown code from a newer version of Cloister. */
+export function renderNote({ code, args }: CodedNote, language: ResultLanguage): string | null {
+  return messageFor(`notes.${code}`, writtenArgs(args, language), language);
 }
 
 /** Creates a note. @param more Extra text for the terminal only, such as a position in the file or a flag. */
 export function noteOf<const Code extends string>(code: Code, args: CodedNote['args'] = {}, more = '') {
-  return { code, message: `${renderNote({ code, args }, 'en') ?? code} ${more}`.trim(), args };
+  const text = terminalMessageFor(`notes.${code}`, writtenArgs(args, 'en')) ?? code;
+  return { code, message: `${text} ${more}`.trim(), args };
 }

@@ -1,11 +1,12 @@
 // Fills the templates of a catalogue with a message's arguments. The syntax is i18next's, as in the app's own texts: `{{name}}`,
 // `{{name, format}}` with a format from this file, and plural keys ending in `_one` and `_other`, which the argument `count` selects.
+// `$t(section.key)` includes another message. A key ending in `_terminal` is the English wording for the terminal, which may name flags.
 
 import type { Phrase, Wording } from '../base/failure.ts';
 import { formatIn, type Format } from './number-format.ts';
 
 export type Tree = { readonly [key: string]: string | Tree };
-type Texts = { readonly catalogue: Tree; readonly language: string };
+type Texts = { readonly catalogue: Tree; readonly language: string; readonly isTerminal?: boolean };
 
 const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
   bytes: (value, { bytes }) => bytes(value),
@@ -26,11 +27,14 @@ function at(code: string, catalogue: Tree): string | null {
 export const pluralOf = (args: Phrase['args']): string => (args?.['count'] === 1 ? 'one' : 'other');
 
 export const filled = (words: string, args: Phrase['args'], texts: Texts): string =>
-  words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) => render(args?.[name], texts, style));
+  words.replaceAll(/{{(\w+)(?:, (\w+))?}}|\$t\(([\w.-]+)\)/g, (_, name: string, style?: string, code?: string) =>
+    render(code === undefined ? args?.[name] : { code, args }, texts, style),
+  );
 
 /** Returns null if the catalogue lacks the code. */
 export function renderCode(code: string, args: Phrase['args'], texts: Texts): string | null {
-  const words = at(code, texts.catalogue) ?? at(`${code}_${pluralOf(args)}`, texts.catalogue);
+  const ofTerminal = texts.isTerminal === true ? at(`${code}_terminal`, texts.catalogue) : null;
+  const words = ofTerminal ?? at(code, texts.catalogue) ?? at(`${code}_${pluralOf(args)}`, texts.catalogue);
   return words === null ? null : filled(words, args, texts);
 }
 

@@ -3,7 +3,7 @@
 
 import { de } from './de/index.ts';
 import { en, type Catalogue } from './en/index.ts';
-import type { Argument, Sentence, Stem } from './message.ts';
+import type { Argument, Names, Sentence, Stem } from './message.ts';
 import { filled, pluralOf, render, renderCode, type Tree } from './render.ts';
 
 export { clauses, sentence, sentences, type Argument, type Code, type Sentence } from './message.ts';
@@ -20,13 +20,14 @@ const textsIn = (language: Language) => ({ catalogue: catalogues[language], lang
 export const messageFor = (code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null =>
   renderCode(code, args, textsIn(language));
 
+/** Works like `messageFor`, but uses the wording for the terminal if the message has one. */
+export const terminalMessageFor = (code: string, args: Sentence['args'] = {}): string | null =>
+  renderCode(code, args, { ...textsIn('en'), isTerminal: true });
+
 /** Renders a message or an argument as text. Arguments are never parsed as templates, so user-supplied text stays literal. */
 export const renderMessage = (said: Argument, language: Language = 'en', style = ''): string =>
   render(said, textsIn(language), style);
 
-type Names<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
-  ? (Name extends `${infer Bare},${string}` ? Bare : Name) | Names<Rest>
-  : never;
 type Saying<Name extends string> = [Name] extends [never] ? string : (args: Readonly<Record<Name, Argument>>) => string;
 type Worded<Part> = {
   readonly [Key in keyof Part as Stem<Key>]: Part[Key] extends string
@@ -34,9 +35,11 @@ type Worded<Part> = {
     : Worded<Part[Key]>;
 };
 
-/** The type of a translation: it has the keys of the English section. */
+/** The type of a translation: it has the keys of the English section, except those for the terminal, which is always English. */
 export type Translation<Part> = {
-  readonly [Key in keyof Part]: Part[Key] extends string ? string : Translation<Part[Key]>;
+  readonly [Key in keyof Part as Exclude<Key, `${string}_terminal`>]: Part[Key] extends string
+    ? string
+    : Translation<Part[Key]>;
 };
 
 function worded(tree: Tree, language: Language): unknown {

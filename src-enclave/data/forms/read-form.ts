@@ -1,6 +1,6 @@
 // Determines the form of a structured extraction from the user's schema or from the columns of the table, and reads each row's values.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
 import { unitInLetters } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { checkedForm, type Field, type Form, type SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
 import { formColumn, outcomeOf, unfilled } from '../../common/schemas/tasks/fields/index.ts';
@@ -95,7 +95,7 @@ export async function readForm(
   if (schema === undefined) {
     if (asked === undefined || table === null)
       throw failureFor('option-invalid', 'formNeeded', {
-        how: englishOr(table === null ? 'Give' : 'Name its columns with --label a,b,c, or give'),
+        how: terminalOr(table === null ? 'Give' : 'Name its columns with --label a,b,c, or give'),
       });
     const sample = await sampleFor(
       table,

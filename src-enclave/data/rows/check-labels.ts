@@ -1,7 +1,7 @@
 // Checks that a file's labels can be learned and match the expected ones, and explains how to fix the file if they do not.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
 import type { TargetSpec } from '../../common/schemas/tasks/spec.ts';
 import { specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { areListClasses } from '../../common/schemas/tasks/multi-label/label-lists.ts';
@@ -38,7 +38,7 @@ async function unknownLabelsFailure(
     name: path,
     foreign: listIfSafe(foreign),
     labels: listIfSafe(labels),
-    map: englishOr(mapTemplate(foreign.filter(isSafeToQuote).slice(0, 30))),
+    map: terminalOr(mapTemplate(foreign.filter(isSafeToQuote).slice(0, 30))),
   });
 }
 

@@ -2,7 +2,7 @@
 // lists of labels, multi-hot vectors, or answers for the one label that the column is named after. A value is never given a guessed meaning.
 
 import { Failure, type Phrase } from '../../common/base/failure.ts';
-import { englishOr, failureFor, inEnglish, phrase, sentenceOf } from '../../common/i18n/failure-messages.ts';
+import { failureFor, inEnglish, phrase, sentenceOf, terminalOr } from '../../common/i18n/failure-messages.ts';
 import { labelOf } from '../../common/schemas/datasets/label-spelling.ts';
 import {
   areCommaSeparated,
@@ -178,7 +178,7 @@ export class LabelColumns {
     if (unsafe !== undefined) throw notAnAnswer(unsafe.place, unsafe.column);
     const template = [...new Set(open.map(({ written }) => `${written}=…`))].join();
     throw new OpenValues(
-      phrase('openValues', { place: first.place, column: first.column, template: englishOr(template) }),
+      phrase('openValues', { place: first.place, column: first.column, template: terminalOr(template) }),
       questions,
     );
   }

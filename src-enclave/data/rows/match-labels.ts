@@ -1,7 +1,7 @@
 // Matches the labels of a file or a dataset to the expected labels of a study, an adapter or `--labels`. A code that differs from an
 // expected one only in punctuation is never dropped as an unrelated label, because its cases would be learned as negatives.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
 import { LabelSpelling, type SimilarLabel } from '../../common/schemas/datasets/label-spelling.ts';
 import { classInCell } from '../../common/schemas/tasks/multi-label/label-lists.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
@@ -73,6 +73,6 @@ export function matchLabels({ source, found, expected, labelOf, dropsOthers, row
     name: source,
     expected: phrase(labelOf === undefined ? 'expectedLabels' : 'studyLabels'),
     resembling: { code: 'values.clauses', args: { parts: resembling } },
-    advice: englishOr(advice, phrase('correctCodes')),
+    advice: terminalOr(advice, phrase('correctCodes')),
   });
 }

@@ -2,7 +2,7 @@
 // while the rows stream past, and keeps no text. Only strong evidence becomes a doubt (common/schemas/datasets/plausibility.ts), because scripts
 // that train on unusual but correct data must keep working. The readers report what only they can see, such as where they split a cell.
 
-import { englishOr, failureFor, notesPhrase, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, notesPhrase, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
 import { numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { isDoubt } from '../../common/schemas/datasets/plausibility.ts';
 import {
@@ -316,6 +316,6 @@ export function expectPlausible(
   throw failureFor('data-invalid', 'misread', {
     name,
     doubts: notesPhrase(doubts),
-    remedy: englishOr(remedy, phrase('confirmReading')),
+    remedy: terminalOr(remedy, phrase('confirmReading')),
   });
 }

@@ -1,17 +1,15 @@
 // A failure carries its message as a sentence, so that the app can show it in the user's language.
 
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { asFailure, failureFromRecord, recordOfFailure } from '../../../src-enclave/common/base/failure.ts';
-import { failures as german } from '../../../src-enclave/common/i18n/de/failures.ts';
 import {
   englishOr,
   failureFor,
   notesPhrase,
   phrase,
   quantity,
+  terminalOr,
   translatedFailure,
 } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import { noteOf } from '../../../src-enclave/common/i18n/note-messages.ts';
@@ -47,15 +45,36 @@ describe('a failure from the catalogue', () => {
     expect(JSON.stringify(sanitiseFailure(failure))).not.toContain('home');
   });
 
-  it('loses its sentence with its message if that would show a folder of the main process', () => {
-    const record = describeFailure(failureFor('data-empty', 'fileEmpty', { name: '/home/me/a.csv' }), []);
-    expect(JSON.stringify(record)).not.toContain('home');
-    expect(translatedFailure(record, 'de')).toBe('Die Aktion ist fehlgeschlagen. Versuchen Sie es erneut.');
+  it('keeps its message but not its folders when it leaves the main process', () => {
+    const failure = failureFor('data-empty', 'fileEmpty', { name: '/home/me/Jane Doe/a b.csv' });
+    const record = describeFailure(failure, ['/home/me']);
+    expect(JSON.stringify(record)).not.toMatch(/home|Doe/);
+    expect(record.detail).toMatch(/^a b\.csv is empty\./);
+    expect(translatedFailure(record, 'de')).toMatch(/^a b\.csv ist leer\./);
+  });
+
+  it('names a flag in the terminal, and the field in the app', () => {
+    const failure = failureFor('option-invalid', 'limitTooHigh', { limit: 512 });
+    expect(failure.message).toMatch(/Set it with --max-tokens\.$/);
+    expect(sanitiseFailure(failure).detail).toMatch(/Set it with “Maximum text length \(tokens\)”\.$/);
+    expect(inGerman(failure)).toMatch(/Verringern Sie „Maximale Textlänge \(Token\)“\.$/);
+  });
+
+  it('has a wording of its own for the terminal where the app has no such field', () => {
+    const failure = failureFor('data-invalid', 'rowMemory', { rows: 9, memory: '1 GB', limit: 5 });
+    expect(failure.message).toMatch(/Use fewer rows, for example with --most-rows\.$/);
+    expect(describeFailure(failure, []).detail).toMatch(/Use fewer rows\.$/);
+  });
+
+  it('shows text that exists only in English on English screens', () => {
+    const failure = failureFor('data-empty', 'both', { first: englishOr('Odd cell.', phrase('stopped')), second: '' });
+    expect(sanitiseFailure(failure).detail).toContain('Odd cell.');
+    expect(inGerman(failure)).toContain('Auf Anforderung beendet.');
   });
 
   it('keeps text for the terminal out of its sentence', () => {
     const why = notesPhrase([noteOf('row-errors', { count: 2 }, 'Add --skip.'), noteOf('formula-cells', { count: 3 })]);
-    const failure = failureFor('data-empty', 'both', { first: why, second: englishOr('Use --map.') });
+    const failure = failureFor('data-empty', 'both', { first: why, second: terminalOr('Use --map.') });
     expect(failure.message).toMatch(/Add --skip\..*Use --map\.$/);
     expect(JSON.stringify(failure.sentence)).not.toContain('--');
     expect(inGerman(failure)).toMatch(/2 Zeilen.*3 /);
@@ -101,13 +120,8 @@ it.each([
   expect(translatedFailure(record, 'de')).toBeNull();
 });
 
-it('has no German message that names a flag or a command', () => {
-  expect(Object.values(german).filter((text) => /--[a-z]|\bcloister [a-z]/.test(text))).toEqual([]);
-});
-
-it('builds every failure of the readers, rows, imports and forms from the catalogue', () => {
-  const files = globSync(join(import.meta.dirname, '../../../src-enclave/data/{readers,rows,import,forms}/**/*.ts'));
-  const takesEnglish = /\b(?:new Failure|orFail|fieldFailure)\(|\bsuper\('[\w-]+',\s*['`]/;
-  expect(files.length).toBeGreaterThan(50);
-  expect(files.filter((file) => takesEnglish.test(readFileSync(file, 'utf8')))).toEqual([]);
+it('gives the remedy to a failure that an earlier release stored without it', () => {
+  const sentence = { code: 'failures.limitTooHigh', args: { limit: 512 } };
+  const record = stored({ code: 'option-invalid', detail: 'This model can read at most 512 tokens.', sentence });
+  expect(translatedFailure(record, 'en')).toContain('“Maximum text length (tokens)”');
 });

@@ -136,10 +136,10 @@ describe('the record of a run', () => {
     expect(applyPatch(structuredClone(before), fold.takePatch(summaryOf(fold), null))).toBeNull();
   });
 
-  it('has no advice for a command line', () => {
+  it('has no folder in a warning', () => {
     const fold = new RunFold(expected, 0);
-    fold.apply({ kind: 'warning', code: 'text-truncated', message: 'Three texts were cut. Raise --max-tokens.' }, 0);
-    expect(recordOf(fold).warnings).toEqual([{ code: 'text-truncated', message: 'Three texts were cut.' }]);
+    fold.apply({ kind: 'warning', code: 'data-note', message: '/home/me/a.csv has gaps. Fill them.' }, 0);
+    expect(recordOf(fold).warnings).toEqual([{ code: 'data-note', message: 'a.csv has gaps. Fill them.' }]);
   });
 });
 

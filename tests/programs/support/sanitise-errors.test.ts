@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
-import { bugTrace, sanitiseFailure, sanitiseMessage } from '../../../src-enclave/programs/support/sanitise-errors.ts';
+import { withoutFolders } from '../../../src-enclave/common/i18n/app-failure.ts';
+import { bugTrace, sanitiseFailure } from '../../../src-enclave/programs/support/sanitise-errors.ts';
 
 describe('a sentence that leaves the enclave', () => {
   it.each([
@@ -8,16 +9,18 @@ describe('a sentence that leaves the enclave', () => {
     ['plan.json in C:\\Users\\me\\runs\\a is damaged.', 'plan.json in a is damaged.'],
     ['The folder ../runs/b is not empty.', 'The folder b is not empty.'],
     ['It is 3/4 done, at 80/10/10.', 'It is 3/4 done, at 80/10/10.'],
-    ['The disk is full. Free some space and run the same command with --resume.', 'The disk is full.'],
-    ['Run cloister model add again.', 'The operation failed.'],
+    ['There is no such model. Run cloister model add.', 'There is no such model. Run cloister model add.'],
+    ['Accept it at https://hub.example/org/name.', 'Accept it at https://hub.example/org/name.'],
+    ['at file:///home/me/cloister/main.ts:12', 'at file://main.ts:12'],
     ['Give one of these, a model folder or a .gguf file.', 'Give one of these, a model folder or a .gguf file.'],
   ])('of %j is %j', (message, crossing) => {
-    expect(sanitiseMessage(message)).toBe(crossing);
+    expect(withoutFolders(message)).toBe(crossing);
   });
 
   it('has no folder with spaces that was named to it', () => {
     const path = '/home/me/my secret folder/x.gguf';
-    expect(sanitiseMessage(`${path} is damaged.`, ['/home/me', path])).toBe('x.gguf is damaged.');
+    expect(withoutFolders(`${path} is damaged.`, ['/home/me', path])).toBe('x.gguf is damaged.');
+    expect(withoutFolders('/home/Jane Doe/runs/a is full.', ['/home/Jane Doe'])).toBe('a is full.');
   });
 });
 
@@ -42,7 +45,7 @@ describe('an error that leaves the enclave', () => {
     const error = Object.assign(new Error('ENOSPC: /home/me'), { code: 'ENOSPC' });
     expect(sanitiseFailure(error)).toMatchObject({
       code: 'disk-full',
-      detail: expect.stringMatching(/^The disk ran out of space/),
+      detail: 'The disk is full. Free some space and try again.',
     });
   });
 

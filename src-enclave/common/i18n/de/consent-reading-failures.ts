@@ -2,10 +2,11 @@
 
 export const consentReadingFailures = {
   consentUnconfirmed:
-    'Laut „{{column}}“ sind einige Texte vertraulich, oder die Einwilligung des Patienten fehlt. Es wurde nichts geändert, daher werden gespeicherte Texte weiter verwendet, bis Sie die vorgeschlagene Zuordnung bestätigen.',
+    'Laut „{{column}}“ sind einige Texte vertraulich, oder die Einwilligung des Patienten fehlt. Es wurde nichts geändert, daher werden gespeicherte Texte weiter verwendet, bis Sie die vorgeschlagene Zuordnung bestätigen. Prüfen Sie die Zuordnung, und bestätigen oder ändern Sie sie.',
   consentDraft:
     'Die Zuordnung der Einwilligungen wurde nicht bestätigt, daher wurde nichts geändert. Bestätigen Sie sie zuerst.',
-  consentDoubted: '{{doubt}} Es wurde nichts geändert.',
+  consentDoubted:
+    '{{doubt}} Es wurde nichts geändert. Wenn das beabsichtigt ist, kreuzen Sie $t(controls.confirmDoubts) an.',
   consentListNeedsIds:
     'Eine Patientenliste erfordert eine Spalte mit der Patienten-ID. Wählen Sie diese Spalte, oder entfernen Sie die Liste.',
   consentListUnreadable: 'Die Liste {{name}} ist nicht lesbar. Prüfen Sie ihren Pfad und ihre Zugriffsrechte.',

@@ -24,6 +24,7 @@ import { comparison } from './comparison.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
 import { consentShare } from './consent-share.ts';
+import { controls } from './controls.ts';
 import { cost } from './cost.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
@@ -41,7 +42,11 @@ import { leakage } from './leakage.ts';
 import { units } from './units.ts';
 import { additions, revisionNotes } from './additions.ts';
 
-type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
+type Texts<Part> = {
+  readonly [Key in keyof Part as Exclude<Key, `${string}_terminal`>]: Part[Key] extends string
+    ? string
+    : Texts<Part[Key]>;
+};
 
 export const de: Texts<Catalogue> = {
   adapters,
@@ -54,6 +59,7 @@ export const de: Texts<Catalogue> = {
   contributors,
   members,
   consentShare,
+  controls,
   cost,
   counts,
   desktop,

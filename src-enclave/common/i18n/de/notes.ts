@@ -135,7 +135,7 @@ export const notes = {
   'other-files_other':
     '{{count}} Dateien im Ordner haben nicht unterstützte Typen und werden weggelassen: {{endings}}.',
   misread:
-    'Der Datensatz {{dataset}} wurde mit einer älteren Version von Cloister importiert, die manche Dateien ohne Warnung falsch las. Einzelheiten zeigt die Seite des Datensatzes in der App oder cloister dataset show. Importieren Sie den Datensatz erneut.',
+    'Der Datensatz {{dataset}} wurde mit einer älteren Version von Cloister importiert, die manche Dateien ohne Warnung falsch las. Einzelheiten zeigt die Seite des Datensatzes in der App. Importieren Sie den Datensatz erneut.',
   'misread-documents':
     'In Dokumenten kann mg statt µg stehen, 109 statt 10⁹ und „4020 mg“ statt einer von 40 auf 20 mg korrigierten Dosis. Ausgeblendete Wörter können enthalten sein. Kontrollkästchen, Formularfelder, Fußnoten und chinesischer Text in PDFs können fehlen.',
   'misread-attachments':
@@ -291,7 +291,7 @@ export const notes = {
   'positives-few':
     'Das Label „{{label}}“ hat zu wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, nötig sind etwa {{needed}}. Das Modell lernt darüber möglicherweise wenig oder nichts.',
   'positives-few-undescribed':
-    'Das Label „{{label}}“ hat zu wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, nötig sind etwa {{needed}}. Das Modell lernt darüber möglicherweise wenig oder nichts. Beschreiben Sie den Befund mit --meanings in wenigen Worten; das verbraucht kein Privacy-Budget.',
+    'Das Label „{{label}}“ hat zu wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, nötig sind etwa {{needed}}. Das Modell lernt darüber möglicherweise wenig oder nichts. Beschreiben Sie den Befund mit $t(controls.descriptions) in wenigen Worten; das verbraucht kein Privacy-Budget.',
   'positives-few-described':
     'Das Label „{{label}}“ hat wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, zum Lernen sind etwa {{needed}} nötig. Das Modell stützt sich vor allem auf die Beschreibung und kann daher auch Texte melden, die den Befund verneinen.',
   'labels-commas':

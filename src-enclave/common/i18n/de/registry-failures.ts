@@ -14,11 +14,12 @@ export const registryFailures = {
   withdrawn: 'Patientendaten in {{dataset}} widerrufen wurden ({{certificate}})',
   runWithdrawn: 'Dieser Lauf wurde beendet, weil {{why}}. Starten Sie einen neuen Lauf. Er lässt diese Zeilen aus.',
   studyWithdrawn:
-    'Dieses Krankenhaus hat das Training angehalten, wie es die Studie verlangt, weil {{why}}. Sie können ohne diese Zeilen fortfahren.',
+    'Dieses Krankenhaus hat das Training angehalten, wie es die Studie verlangt, weil {{why}}. Um ohne diese Zeilen fortzufahren, wählen Sie $t(controls.withoutWithdrawn).',
   consentOtherTerms:
-    'Die Erlaubnis von {{dataset}} für die Studie {{study}} deckt die Bedingungen dieser Einladung nicht ab. Eine datenverantwortliche Person kann eine Erlaubnis für diese Bedingungen unterschreiben.',
+    'Die Erlaubnis von {{dataset}} für die Studie {{study}} deckt die Bedingungen dieser Einladung nicht ab. Bitten Sie eine datenverantwortliche Person, mit $t(controls.signAndJoin) eine Erlaubnis für diese Bedingungen zu unterschreiben.',
   versionExists: 'Version {{version}} von {{dataset}} existiert bereits. Starten Sie den Import erneut.',
-  datasetMissing: 'Auf diesem Computer gibt es keinen Datensatz {{dataset}}{{version}}.',
+  datasetMissing:
+    'Auf diesem Computer gibt es keinen Datensatz {{dataset}}{{version}}. Öffnen Sie $t(controls.datasets), um die vorhandenen Datensätze zu sehen.',
   inVersion: ' in Version {{version}}',
   tooManyIds:
     'Die Liste hat mehr als 2.000.000 Zeilen. Beschränken Sie sie auf die Patienten dieses Krankenhauses, oder teilen Sie sie auf.',
@@ -83,14 +84,14 @@ export const registryFailures = {
   addMergeOrMove:
     'Gespeicherte Briefe haben eine andere Patienten-ID, zuerst in Zeile {{row}}. Bestätigen Sie, ob die Patienten zusammengeführt oder die Briefe falsch zugeordnet wurden. Es wurde nichts geändert.',
   addMisfiled:
-    'Gespeicherte Briefe haben eine andere Patienten-ID, zuerst in Zeile {{row}}. Eine Zusammenführung erklärt das nicht, weil die übrigen Briefe des Patienten nicht mitwechseln. Es wurde nichts geändert.',
+    'Gespeicherte Briefe haben eine andere Patienten-ID, zuerst in Zeile {{row}}. Eine Zusammenführung erklärt das nicht, weil die übrigen Briefe des Patienten nicht mitwechseln. Es wurde nichts geändert. Wenn sie falsch zugeordnet waren, wählen Sie $t(controls.moveLetters)',
   fileUnknown: '{{title}} hat keine solche Datei. Wählen Sie eine aus der Liste der Dateien.',
   fileAmbiguous: 'Mehrere Dateien von {{title}} haben diesen Namen. Geben Sie eine dieser Nummern an: {{numbers}}.',
   fileAlreadyRemoved: 'Diese Datei wurde bereits aus {{title}} entfernt.',
   fileIsLast:
     'Dies ist die einzige Datei von {{title}}. Fügen Sie zuerst die richtige Datei hinzu oder löschen Sie den Datensatz.',
   addOtherTexts:
-    'Die meisten bekannten IDs in dieser Datei haben einen anderen Text ({{rows}}). Möglicherweise nummeriert jeder Export seine Zeilen neu. Es wurde nichts geändert.',
+    'Die meisten bekannten IDs in dieser Datei haben einen anderen Text ({{rows}}). Möglicherweise nummeriert jeder Export seine Zeilen neu. Es wurde nichts geändert. Wenn es korrigierte Texte sind, kreuzen Sie $t(controls.replaceTexts) an.',
   addSpansMoved:
     'Zeile {{row}} ändert einen Text, dessen Markierungen dabei verloren gingen. Entfernen Sie die Zeile oder geben Sie ihr eine neue ID. Es wurde nichts geändert.',
   addLabelUnknown:
@@ -126,7 +127,7 @@ export const registryFailures = {
   signOffOverdue:
     'Die Frist, den Datensatz ohne Unterschrift einer datenverantwortlichen Person zu nutzen, ist{{on}} abgelaufen. Zeilen und Labels bleiben erhalten. Unterschreiben oder löschen Sie den Datensatz unter „Daten“.',
   datasetUnlabelled: 'Die Zeilen haben noch keine Labels. Vergeben Sie sie unter „Daten“.',
-  projectUnknown: 'Das Projekt {{record}} ist nicht registriert.',
+  projectUnknown: 'Das Projekt {{record}} ist nicht registriert. Legen Sie es mit $t(controls.newProject) an.',
   projectNotStarted: 'Das Projekt {{record}} läuft erst ab {{firstDay}}.',
   projectEnded: 'Das Projekt {{record}} wurde{{on}} beendet.',
   consentMissing:
@@ -135,7 +136,7 @@ export const registryFailures = {
   consentWithdrawn: 'Die Erlaubnis {{record}} wurde widerrufen und erlaubt keine Nutzung mehr.',
   consentExpired:
     'Die Erlaubnis {{record}} gilt noch nicht oder ist abgelaufen (sie endet{{on}}). Eine datenverantwortliche Person kann eine neue Erlaubnis hinzufügen.',
-  approvalMissing: 'Das Ethikvotum {{record}} ist nicht registriert.',
+  approvalMissing: 'Das Ethikvotum {{record}} ist nicht registriert. Erfassen Sie es mit $t(controls.newApproval).',
   approvalNotYet: 'Das Ethikvotum {{record}} gilt erst ab {{firstDay}}.',
   approvalExpired:
     'Das Ethikvotum {{record}} ist{{on}} abgelaufen. Fügen Sie das neue Votum und eine Erlaubnis hinzu, die darauf verweist.',
@@ -148,7 +149,7 @@ export const registryFailures = {
     'Dieses Training würde das Privacy-Budget von {{dataset}} überschreiten: ε {{spent}} von {{budget}} ist verbraucht, und die Summe stiege auf {{total}}. Das Training wurde nicht zugelassen. Wählen Sie ein kleineres ε (mehr Rauschen), oder trainieren Sie nicht weiter auf diesem Datensatz.',
   sharesPatients: '{{dataset}} (mit gemeinsamen Patienten in {{others}})',
   privacyRequired:
-    '{{dataset}} hat ein Privacy-Budget (ε {{epsilon}}), daher braucht das Training Differential Privacy. Schalten Sie Differential Privacy ein, oder trainieren Sie in einer Studie, die es verwendet.',
+    '{{dataset}} hat ein Privacy-Budget (ε {{epsilon}}), daher braucht das Training Differential Privacy. Schalten Sie $t(controls.privacy) ein, oder trainieren Sie in einer Studie, die es verwendet.',
   recordExists: 'Es gibt bereits einen Eintrag mit der Kennung {{id}}. Wählen Sie eine andere Kennung',
   studyOrder: 'Das Projekt endet vor seinem Beginn',
   diseaseNeeded: 'Für ein krankheitsspezifisches Projekt muss die Krankheit angegeben sein',
@@ -164,7 +165,7 @@ export const registryFailures = {
   signedTwice: 'Die Erlaubnis hat bereits zwei Unterschriften',
   recordInvalid: 'Der Eintrag lässt sich nicht speichern: {{problem}}.',
   onlyRegistered:
-    'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst unter „Daten“.',
+    'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst unter $t(controls.datasets).',
   notForForms: '{{title}} wurde nicht für die strukturierte Extraktion importiert.',
   reviewAgain: '{{title}} hat eine neue Version. Beginnen Sie die Prüfung erneut.',
   letterGone: 'Dieser Brief ist nicht mehr im Datensatz. Überspringen Sie ihn.',

@@ -6,9 +6,9 @@ export const rowFailures = {
   schemaShape:
     'muss ein Objekt sein, dessen „properties“ die Felder sind und dessen Definitionen und Verweise gültig sind',
   formWithLabels: 'Die strukturierte Extraktion verwendet keine Liste von Labels. Wählen Sie die Spalten der Felder.',
-  formFixed: 'Das Formular steht fest und hat die Felder {{fields}}.',
-  formNeeded:
-    'Die strukturierte Extraktion braucht ein Formular. {{how}}Wählen Sie ein JSON Schema oder ein REDCap Data Dictionary.',
+  formFixed:
+    'Das Formular steht fest und hat die Felder {{fields}}. Verwenden Sie diese Felder, ohne eine andere Formulardefinition.',
+  formNeeded: 'Die strukturierte Extraktion braucht ein Formular. Wählen Sie $t(controls.schema).',
   schemaFile:
     '{{name}} ist keine Datei von höchstens 16 MB. Wählen Sie ein JSON Schema oder ein REDCap Data Dictionary.',
   schemaUnknown:
@@ -28,7 +28,7 @@ export const rowFailures = {
   peopleTooFew:
     'Mit Differential Privacy gehört jede Person zu genau einem Krankenhaus, und {{people}} Personen ließen sich nicht auf {{hospitals}} Krankenhäuser verteilen. Wählen Sie weniger Krankenhäuser oder mehr Daten.',
   foreignLabels:
-    '{{name}} hat Labels, die diese Studie nicht verwendet: {{foreign}}. Die Labels der Studie sind: {{labels}}. {{map}}Ordnen Sie Ihre Labels denen der Studie zu, oder wählen Sie die richtige Spalte.',
+    '{{name}} hat Labels, die diese Studie nicht verwendet: {{foreign}}. Die Labels der Studie sind: {{labels}}. Ordnen Sie Ihre Labels denen der Studie zu, oder wählen Sie die richtige Spalte.',
   labelListedTwice: 'Die Liste der Labels enthält einen Eintrag doppelt. Nennen Sie jedes Label einmal.',
   labelLists:
     'Die Label-Spalte von {{name}} enthält Listen von Labels, und jede Liste würde eine eigene Klasse. Wählen Sie die Aufgabe „Multi-Label-Klassifikation“.',
@@ -51,7 +51,7 @@ export const rowFailures = {
     'Alle Trainingszeilen von {{name}} haben dasselbe Label, daher kann das Modell nichts lernen. Fügen Sie Zeilen mit anderen Labels hinzu.',
   lineOf: 'Zeile {{line}} von {{name}}',
   openValues:
-    '{{place}} hat in der Spalte „{{column}}“ einen anderen Wert als ja oder nein. {{template}}Importieren Sie die Datei, um anzugeben, was jeder Wert bedeutet.',
+    '{{place}} hat in der Spalte „{{column}}“ einen anderen Wert als ja oder nein. Importieren Sie die Datei, um anzugeben, was jeder Wert bedeutet.',
   scoreLists:
     'Die Spalte „{{column}}“ enthält Listen von Scores oder Wahrscheinlichkeiten. Wandeln Sie sie in 0 und 1 oder in die Namen der Labels um.',
   damagedList:
@@ -64,7 +64,7 @@ export const rowFailures = {
     '{{place}} hat in der Spalte „{{column}}“ einen anderen Wert als ja oder nein. Tragen Sie 1 ein, wenn das Label zutrifft, und sonst 0 oder nichts.',
   columnMissing: '{{name}} hat keine Spalte „{{column}}“. Die Spalten heißen: {{columns}}.',
   joinUnmatched:
-    'Kein Wert von „{{theirs}}“ in {{table}} passt zu einem Wert von „{{ours}}“ in {{name}}. Beide Dateien brauchen eine Spalte mit derselben Kennung.',
+    'Kein Wert von „{{theirs}}“ in {{table}} passt zu einem Wert von „{{ours}}“ in {{name}}. Verwenden Sie zwei Dateien, die eine Spalte mit denselben Kennungen haben.',
   noLabels: 'Keine Zeile von {{name}} hat ein Label in „{{columns}}“. Wählen Sie die Spalte, die die Labels enthält.',
   sourceTooLarge: 'Die Quelle hat mehr als 5.000.000 nutzbare Zeilen. Importieren Sie sie in Teilen.',
   similarCodes:

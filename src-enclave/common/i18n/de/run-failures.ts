@@ -92,12 +92,12 @@ export const runFailures = {
   otherBaseModel:
     'Das Modell {{name}} weicht von dem Basismodell ab, mit dem dieser Lauf trainiert wurde. Stellen Sie das ursprüngliche Modell wieder her.',
   limitTooHigh:
-    'Dieses Modell kann mit diesem Adapter höchstens {{limit}} Tokens lesen. Verringern Sie die maximale Textlänge.',
+    'Dieses Modell kann mit diesem Adapter höchstens {{limit}} Tokens lesen. Verringern Sie $t(controls.maxTokens).',
   rowsTooLong:
-    'Die meisten Zeilen sind länger als {{limit}} Tokens, die Grenze für Prompt und Antwort mit diesem Modell auf diesem Computer. Mit gekürzten Zeilen lernt ein Modell, Antworten zu erfinden. Kürzen Sie die Texte.',
+    'Die meisten Zeilen sind länger als {{limit}} Tokens, die Grenze für Prompt und Antwort mit diesem Modell auf diesem Computer. Mit gekürzten Zeilen lernt ein Modell, Antworten zu erfinden. Kürzen Sie die Texte, oder legen Sie mit $t(controls.maxTokens) eine Grenze fest.',
   formNotPrivate:
     'Differential Privacy schützt das Formular des Modells nicht, daher könnte ein aus den Zeilen abgeleitetes Formular deren Werte verraten. {{advice}}.',
-  defineForm: 'Definieren Sie das Formular mit einem Schema',
+  defineForm: 'Definieren Sie das Formular mit $t(controls.schema)',
   importWithSchema: 'Importieren Sie die Tabelle erneut mit einem Schema',
   labelsNotPrivate:
     'Für {{rare}} der Labels gibt es weniger als {{minimum}} Patienten. Differential Privacy schützt die Label-Liste des Modells nicht, daher würde sie verraten, dass solche Patienten in den Daten sind. Geben Sie alle möglichen Labels vor, oder entfernen Sie diese Zeilen.',
@@ -139,7 +139,7 @@ export const runFailures = {
     '{{flag}} weicht von den Einstellungen dieses Vergleichs ab. Lassen Sie die Option weg, oder starten Sie einen neuen Vergleich.',
   unknownMethod: 'Es gibt keine Methode „{{name}}“. Wählen Sie aus {{known}}.',
   foldsRefused:
-    'Die Kreuzvalidierung braucht Daten mit Labels, einen neuen Klassifikationskopf und die voreingestellte Lernrate. Schalten Sie sie aus, oder ändern Sie diese Einstellungen.',
+    'Die Kreuzvalidierung braucht Daten mit Labels, einen neuen Klassifikationskopf und die voreingestellte Lernrate. Schalten Sie $t(controls.folds) aus, oder ändern Sie diese Einstellungen.',
   noTestForms:
     'Im Testdatensatz ist kein Formular ausgefüllt, daher lässt sich das Modell nicht auswerten. Füllen Sie weitere Formulare aus, oder prüfen Sie weitere.',
   noTestRows:
@@ -196,13 +196,18 @@ export const runFailures = {
     'REDCap nimmt eine Zeile je Record an, aber die Zeilen {{first}} und {{second}} der Tabelle haben dieselbe Record-ID.',
   cannotCombine: 'Diese Einstellungen lassen sich nicht kombinieren.',
   diskFull: 'Der Datenträger ist voll. Geben Sie Speicherplatz frei und versuchen Sie es erneut.',
-  noPermission:
-    'Cloister darf nicht in diesen Ordner schreiben. Ändern Sie seine Berechtigungen oder wählen Sie einen anderen Ordner, und versuchen Sie es erneut.',
   accessDenied:
     'Der Zugriff wurde verweigert. Wählen Sie einen Ordner, auf den Sie zugreifen dürfen, oder ändern Sie die Berechtigungen des Ordners.',
   fileLocked:
     'Ein anderes Programm hat eine Datei gesperrt. Schließen Sie dieses Programm und versuchen Sie es erneut.',
-  actionFailed: 'Die Aktion ist fehlgeschlagen. Versuchen Sie es erneut.',
+  libraryMissing:
+    'Eine Bibliothek, die Cloister braucht, lässt sich nicht laden. Installieren Sie Cloister neu, und prüfen Sie, ob Sicherheitssoftware seine Dateien blockiert.',
+  libraryMissingOnWindows:
+    'Eine Bibliothek, die Cloister braucht, lässt sich nicht laden. Installieren Sie die Visual-C++-Laufzeit von Microsoft (vc_redist.x64.exe, 14.44 oder neuer). Ist sie schon vorhanden, installieren Sie Cloister neu, und prüfen Sie, ob Sicherheitssoftware seine Dateien blockiert.',
+  stopped: 'Auf Anforderung beendet.',
+  enclaveBug:
+    'Im Datenprozess von Cloister (der Enklave) ist ein interner Fehler aufgetreten. Das ist ein Programmfehler. Es wurden keine Daten gesendet.',
   both: '{{first}} {{second}}',
   englishOnly: '{{value}}',
+  terminalOnly: '{{value}}',
 };

@@ -2,10 +2,13 @@
 
 export const consentReadingFailures = {
   consentUnconfirmed:
+    'According to “{{column}}”, some letters are restricted or lack the patient’s consent. Nothing was changed, so stored letters stay in use until you confirm the proposed reading. Check the reading, and confirm or change it.',
+  consentUnconfirmed_terminal:
     'According to “{{column}}”, some letters are restricted or lack the patient’s consent. Nothing was changed, so stored letters stay in use until you confirm the proposed reading. To confirm it, add --accept-consent. If it means something else, name it with --not-consent.',
   consentDraft:
     'The reading of the patients’ consent has not been confirmed, so nothing was changed. Confirm it first.',
-  consentDoubted: '{{doubt}} Nothing was changed. If this is intended, add --confirm-doubts.',
+  consentDoubted: '{{doubt}} Nothing was changed. If this is intended, tick $t(controls.confirmDoubts)',
+  consentDoubted_terminal: '{{doubt}} Nothing was changed. If this is intended, add --confirm-doubts.',
   consentListNeedsIds: 'A list of patients needs a column with the patient ID. Choose that column, or remove the list.',
   consentListUnreadable: 'The list {{name}} cannot be read. Check its path and its permissions.',
   consentListPath: 'The app does not read a list from a path. Choose the file in the app.',

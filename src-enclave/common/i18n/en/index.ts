@@ -23,6 +23,7 @@ import { comparison } from './comparison.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
 import { consentShare } from './consent-share.ts';
+import { controls } from './controls.ts';
 import { cost } from './cost.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
@@ -51,6 +52,7 @@ export const en = {
   contributors,
   members,
   consentShare,
+  controls,
   cost,
   counts,
   desktop,

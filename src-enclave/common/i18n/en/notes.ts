@@ -120,6 +120,8 @@ export const notes = {
   'other-files_one': '{{count}} file in the folder has an unsupported type and is left out: {{endings}}.',
   'other-files_other': '{{count}} files in the folder have unsupported types and are left out: {{endings}}.',
   misread:
+    'The dataset {{dataset}} was imported by an older version of Cloister, which misread some files without warning. For details, open the dataset in the app. Import the dataset again.',
+  misread_terminal:
     'The dataset {{dataset}} was imported by an older version of Cloister, which misread some files without warning. For details, open the dataset in the app or run cloister dataset show. Import the dataset again.',
   'misread-documents':
     'In documents, µg may have become mg, 10⁹ may have become 109, and a dose corrected from 40 to 20 mg may read “4020 mg”. Hidden words may be included. Check boxes, form fields, footnotes and Chinese text in PDFs may be missing.',
@@ -264,7 +266,7 @@ export const notes = {
   'positives-few':
     'The label “{{label}}” has too few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed. The model may learn little or nothing about it.',
   'positives-few-undescribed':
-    'The label “{{label}}” has too few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed. The model may learn little or nothing about it. Describe the finding in a few words with --meanings, which uses no privacy budget.',
+    'The label “{{label}}” has too few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed. The model may learn little or nothing about it. Describe the finding in a few words with $t(controls.descriptions), which uses no privacy budget.',
   'positives-few-described':
     'The label “{{label}}” has few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed to learn from them. The model will rely mostly on the description, so it may also flag texts that deny the finding.',
   'labels-commas':

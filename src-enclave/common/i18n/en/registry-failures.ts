@@ -13,11 +13,17 @@ export const registryFailures = {
   withdrawn: 'patients were withdrawn from {{dataset}} ({{certificate}})',
   runWithdrawn: 'This run was stopped, because {{why}}. Start a new run, which will exclude their rows.',
   studyWithdrawn:
+    'This hospital stopped training, as the study requires, because {{why}}. To resume without their rows, choose $t(controls.withoutWithdrawn).',
+  studyWithdrawn_terminal:
     'This hospital stopped training, as the study requires, because {{why}}. To resume without their rows, run the same command with --without-withdrawn.',
   consentOtherTerms:
+    'The permission for {{dataset}} in the study {{study}} does not cover the terms of this invitation. Ask a data steward to sign a permission for these terms with $t(controls.signAndJoin).',
+  consentOtherTerms_terminal:
     'The permission for {{dataset}} in the study {{study}} does not cover the terms of this invitation. A data steward can sign a permission for these terms by joining with --sign "YOUR NAME".',
   versionExists: 'Version {{version}} of {{dataset}} already exists. Start the import again.',
   datasetMissing:
+    'There is no dataset {{dataset}}{{version}} on this computer. Open $t(controls.datasets) to see the available datasets.',
+  datasetMissing_terminal:
     'There is no dataset {{dataset}}{{version}} on this computer. Run cloister dataset list to see the available datasets.',
   inVersion: ' version {{version}}',
   tooManyIds: 'The list has more than 2,000,000 lines. Limit it to this hospital’s patients, or divide it.',
@@ -25,9 +31,12 @@ export const registryFailures = {
   otherIdKind:
     '{{dataset}} has patient IDs of the kind {{idKind}}. Keep that kind, or import this file under another name.',
   severalIdKinds:
+    'The same ID means different patients in these kinds of patient ID: {{idKinds}}. Nothing was changed. Choose one kind or one dataset.',
+  severalIdKinds_terminal:
     'The same ID means different patients in these kinds of patient ID: {{idKinds}}. Nothing was changed. Choose one kind or one dataset. Pass --id-kind or --dataset.',
   unknownIdKind: 'No dataset has patient IDs of the kind {{idKind}}. The kinds are: {{idKinds}}.',
-  keepNeedsDataset:
+  keepNeedsDataset: 'A list of the patients who may stay belongs to one dataset. Choose that dataset.',
+  keepNeedsDataset_terminal:
     'A list of the patients who may stay belongs to one dataset. Choose that dataset. Pass it with --dataset.',
   decisionDate: 'The date of a decision must be written as in 2026-12-31, and must not be in the future.',
   listNotText: 'This list is not a text file. Save it as CSV, or as text with one patient ID on each line.',
@@ -76,14 +85,20 @@ export const registryFailures = {
   addPatientEmpty:
     'Row {{row}} has an empty patient ID, although its stored letter has one. Fill in the patient ID. Nothing was changed.',
   addMergeOrMove:
+    'Stored letters come under another patient ID, first in row {{row}}. Confirm whether the patients were merged or the letters misfiled. Nothing was changed.',
+  addMergeOrMove_terminal:
     'Stored letters come under another patient ID, first in row {{row}}. Confirm whether the patients were merged or the letters misfiled. Nothing was changed. Pass --merge-patients if both IDs are one person, or --move-letters if they are two.',
   addMisfiled:
+    'Stored letters come under another patient ID, first in row {{row}}. A merge does not explain this, because their patient’s other letters do not go with them. Nothing was changed. If they were misfiled, choose $t(controls.moveLetters)',
+  addMisfiled_terminal:
     'Stored letters come under another patient ID, first in row {{row}}. A merge does not explain this, because their patient’s other letters do not go with them. Nothing was changed. If they were misfiled, pass --move-letters.',
   fileUnknown: '{{title}} has no such file. Choose one from its list of files.',
   fileAmbiguous: 'Several files of {{title}} have this name. Give the number of one of them: {{numbers}}.',
   fileAlreadyRemoved: 'This file has already been removed from {{title}}.',
   fileIsLast: 'This is the only file of {{title}}. Add the right file first, or erase the dataset.',
   addOtherTexts:
+    'Most of the known record IDs in this file come with another text ({{rows}}). Each export may number its rows again. Nothing was changed. If these are corrected texts, tick $t(controls.replaceTexts)',
+  addOtherTexts_terminal:
     'Most of the known record IDs in this file come with another text ({{rows}}). Each export may number its rows again. Nothing was changed. If these are corrected texts, pass --replace-texts.',
   addSpansMoved:
     'Row {{row}} changes a text whose spans would then be lost. Remove the row, or give it a new record ID. Nothing was changed.',
@@ -106,6 +121,8 @@ export const registryFailures = {
   sealedModelNeedsDataset:
     'In this study, hospitals store the model encrypted with the key of their stored data. Import the data first, and join with that dataset.',
   studyNeedsDataset:
+    'This study accepts only registered datasets. Import the file with its approval and permission, then join with that dataset. No data was read or sent.',
+  studyNeedsDataset_terminal:
     'This study accepts only registered datasets. Import the file with its approval and permission (cloister import), then join with --dataset and --sign. No data was read or sent.',
   onDay: ' on {{day}}',
   laterDate: 'a later date',
@@ -117,7 +134,7 @@ export const registryFailures = {
   signOffOverdue:
     'the time for using it without a data steward’s signature ended{{on}}. Its rows and labels are kept. Sign or erase the dataset in the app, under Data.',
   datasetUnlabelled: 'its rows have no labels yet. Label them in the app, under Data.',
-  projectUnknown: 'the project {{record}} is not registered. Add it with cloister record add.',
+  projectUnknown: 'the project {{record}} is not registered. Add it with $t(controls.newProject).',
   projectNotStarted: 'the project {{record}} does not start until {{firstDay}}.',
   projectEnded: 'the project {{record}} ended{{on}}.',
   consentMissing: 'this version has no permission for the project {{record}}. A data steward can add one.',
@@ -125,7 +142,7 @@ export const registryFailures = {
   consentWithdrawn: 'permission {{record}} was withdrawn and no longer permits any use.',
   consentExpired:
     'permission {{record}} has not started yet or has expired (its validity ends{{on}}). A data steward can add a new permission.',
-  approvalMissing: 'approval {{record}} is not registered. Add it with cloister record add.',
+  approvalMissing: 'approval {{record}} is not registered. Add it with $t(controls.newApproval).',
   approvalNotYet: 'approval {{record}} only becomes valid on {{firstDay}}.',
   approvalExpired: 'approval {{record}} expired{{on}}. Add the new approval and a permission that refers to it.',
   agreementExpired:
@@ -134,10 +151,12 @@ export const registryFailures = {
   expired: 'expired{{on}}',
   useConflict: "the project's purpose conflicts with the dataset's permitted uses ({{record}}).",
   budgetExceeded:
+    'This training would exceed the privacy budget of {{dataset}}: ε {{spent}} of {{budget}} is spent, and the total would rise to {{total}}. The training was not allowed to proceed. Choose a smaller ε (more noise), or stop training on this dataset.',
+  budgetExceeded_terminal:
     'This training would exceed the privacy budget of {{dataset}}: ε {{spent}} of {{budget}} is spent, and the total would rise to {{total}}. The training was not allowed to proceed. Use a smaller --epsilon (more noise), or stop training on this dataset.',
   sharesPatients: '{{dataset}} (which has patients in common with {{others}})',
   privacyRequired:
-    '{{dataset}} has a privacy budget (ε {{epsilon}}), so training on it requires differential privacy. Train with --epsilon, or in a study that uses differential privacy.',
+    '{{dataset}} has a privacy budget (ε {{epsilon}}), so training on it requires differential privacy. Train with $t(controls.privacy), or in a study that uses differential privacy.',
   recordExists: 'a record with the ID {{id}} already exists; choose another ID',
   studyOrder: 'the study ends before it starts',
   diseaseNeeded: 'uses.disease is required for a disease-specific study',
@@ -153,6 +172,8 @@ export const registryFailures = {
   signedTwice: 'the permission already has two signatures',
   recordInvalid: 'The record cannot be saved: {{problem}}.',
   onlyRegistered:
+    'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, under $t(controls.datasets).',
+  onlyRegistered_terminal:
     'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, with cloister import or in the app under Data.',
   notForForms: '{{title}} was not imported for structured extraction.',
   reviewAgain: '{{title}} has a new version. Start the review again.',

@@ -4,10 +4,16 @@ export const rowFailures = {
   schemaTooLarge: '{{name}} expands to too many definitions. Keep only the form’s fields.',
   schemaInvalid: '{{name}} is not a valid JSON Schema of a form. It {{problem}}.',
   schemaShape: 'must be an object whose "properties" are the fields, with valid definitions and references',
-  formWithLabels: 'Structured extraction does not use --labels. Name the fields with --label.',
-  formFixed: 'The form is fixed and has the fields {{fields}}. Remove --label and --schema.',
-  formNeeded: 'Structured extraction needs a form. {{how}} a JSON Schema or a REDCap data dictionary with --schema.',
-  schemaFile: '{{name}} is not a file of at most 16 MB. Give --schema a JSON Schema or a REDCap data dictionary.',
+  formWithLabels: 'Structured extraction does not use a list of labels. Choose the columns of the fields.',
+  formWithLabels_terminal: 'Structured extraction does not use --labels. Name the fields with --label.',
+  formFixed: 'The form is fixed and has the fields {{fields}}. Use these fields, without another form definition.',
+  formFixed_terminal: 'The form is fixed and has the fields {{fields}}. Remove --label and --schema.',
+  formNeeded: 'Structured extraction needs a form. Choose $t(controls.schema).',
+  formNeeded_terminal:
+    'Structured extraction needs a form. {{how}} a JSON Schema or a REDCap data dictionary with --schema.',
+  schemaFile: '{{name}} is not a file of at most 16 MB. Choose a JSON Schema or a REDCap data dictionary.',
+  schemaFile_terminal:
+    '{{name}} is not a file of at most 16 MB. Give --schema a JSON Schema or a REDCap data dictionary.',
   schemaUnknown:
     '{{name}} is neither a JSON Schema nor a REDCap data dictionary, which has the columns "Variable / Field Name" and "Field Type", and the record ID in its first row. Choose another file.',
   schemaNotJson:
@@ -22,22 +28,37 @@ export const rowFailures = {
   idInUse: 'it has another use',
   idTooLong: 'it has more than {{limit}} characters in row {{row}}',
   peopleTooFew:
+    'With differential privacy, each person belongs to one hospital, and {{people}} people could not be divided among {{hospitals}} hospitals. Use fewer hospitals or more data.',
+  peopleTooFew_terminal:
     'With --epsilon, each person belongs to one hospital, and {{people}} people could not be divided among {{hospitals}} hospitals. Use fewer hospitals or more data.',
   foreignLabels:
+    "{{name}} has labels that this study does not use: {{foreign}}. The study's labels are: {{labels}}. Map your labels to the study's, or choose the correct column.",
+  foreignLabels_terminal:
     "{{name}} has labels that this study does not use: {{foreign}}. The study's labels are: {{labels}}. Map your labels to the study's with {{map}}, or choose the correct column with --label.",
   labelListedTwice: 'The list of labels contains a duplicate. List each label once.',
   labelLists:
+    'The label column of {{name}} contains lists of labels, and each list would become a separate class. Choose the task “Multi-label classification”.',
+  labelLists_terminal:
     'The label column of {{name}} contains lists of labels, and each list would become a separate class. For multi-label classification, use --task multi-label. If each cell really is one class, list the classes with --labels.',
   tooManyLabels:
+    '{{name}} has more than {{limit}} different labels. Check that you have chosen the correct column.{{advice}}',
+  tooManyLabels_terminal:
     '{{name}} has more than {{limit}} different labels. Check that --label names the correct column.{{advice}}',
-  fewerLabelSets: ' List the labels to train on with --labels, or shorten the codes to their categories.',
+  fewerLabelSets: ' You can also shorten the codes to their categories.',
+  fewerLabelSets_terminal: ' List the labels to train on with --labels, or shorten the codes to their categories.',
   labelsTooRare:
+    'The label column of {{name}} has {{labels}} different labels in {{rows}} rows, which leaves too few examples of each. Choose a column with only a few different values.',
+  labelsTooRare_terminal:
     'The label column of {{name}} has {{labels}} different labels in {{rows}} rows, which leaves too few examples of each. Use --label to choose a column with only a few different values.',
   namedLabel: 'the label "{{name}}", which',
   someLabel: 'a label that',
   labelNotOfAdapter:
+    "Row {{row}} of {{name}} (counted from 0) has {{label}} is not among the adapter's labels{{all}}. Correct the row, or choose the correct column.",
+  labelNotOfAdapter_terminal:
     "Row {{row}} of {{name}} (counted from 0) has {{label}} is not among the adapter's labels{{all}}. Correct the row, or choose the correct column with --label.",
   labelUnknown:
+    'Row {{row}} of {{name}} (counted from 0, in the {{part}}) has {{label}} is not among the {{labels}} known labels{{all}}. Correct the row, or include every label in the training set.',
+  labelUnknown_terminal:
     'Row {{row}} of {{name}} (counted from 0, in the {{part}}) has {{label}} is not among the {{labels}} known labels{{all}}. List every label with --labels, correct the row, or include every label in the training set.',
   trainingSet: 'training set',
   validationSet: 'validation set',
@@ -47,6 +68,8 @@ export const rowFailures = {
     'All training rows of {{name}} have the same label, so there is nothing to learn. Add rows with other labels.',
   lineOf: 'Line {{line}} of {{name}}',
   openValues:
+    '{{place}} has a value other than yes or no in the column "{{column}}". Import the file to say what each value means.',
+  openValues_terminal:
     '{{place}} has a value other than yes or no in the column "{{column}}". Say what each value means with --label-values "{{template}}", or import the file to be asked. Replace each … with yes, no, skip (leave the row out) or label (the value is itself a label). COLUMN:VALUE=… applies to one column only.',
   scoreLists:
     'The column "{{column}}" contains lists of scores or probabilities. Convert them to 0 and 1, or to the names of the labels.',
@@ -60,6 +83,8 @@ export const rowFailures = {
     '{{place}} has a value other than yes or no in the column "{{column}}". Enter 1 if the label applies, and 0 or nothing if it does not.',
   columnMissing: '{{name}} has no column "{{column}}". Its columns are: {{columns}}.',
   joinUnmatched:
+    'No value of "{{theirs}}" in {{table}} matches a value of "{{ours}}" in {{name}}. Use two files that share a column with the same IDs.',
+  joinUnmatched_terminal:
     'No value of "{{theirs}}" in {{table}} matches a value of "{{ours}}" in {{name}}. Use --join to choose the ID column that both files share.',
   noLabels: 'No row of {{name}} has a label in "{{columns}}". Choose the column that contains the labels.',
   sourceTooLarge: 'The source has more than 5,000,000 usable rows. Import it in parts.',
@@ -90,18 +115,26 @@ export const rowFailures = {
   splitNotTraining: 'assigns a row that is not in "train" to a hospital under "{{name}}". Use training rows only.',
   splitEmptyHospital: 'has a hospital without rows under "{{name}}". Assign rows to that hospital, or remove it.',
   onePerson:
+    'According to the patient column, all rows of {{name}} belong to one person, so no rows are left for the test set. Choose the column that identifies each person, or none.',
+  onePerson_terminal:
     'According to the --person column, all rows of {{name}} belong to one person, so no rows are left for the test set. Choose the column that identifies each person, or omit --person.',
   patientIdsNeeded:
+    'Patient-level labels need the patient ID of every note. Use a dataset that was imported with a patient column.',
+  patientIdsNeeded_terminal:
     'Patient-level labels need the patient ID of every note. Use a dataset that was imported with a patient column, or on the command line, a file with --person COLUMN.',
   patientLabelsDiffer:
     'Rows {{row}} and {{other}} of {{name}} belong to the same patient but have different labels. With patient-level labels, all rows of a patient must agree. Correct the labels, or use a model that labels each note.',
   patientSetsDiffer:
     'Rows {{row}} and {{other}} of {{name}} belong to the same patient, but the split puts them into different sets. Keep all rows of a patient in one set, or split by ratio.',
   noTrainingRows: '{{name}} has no usable training rows. Check the file, the columns and the split.',
-  columnNeeded: 'The task {{task}} needs a column for --{{option}}. Add --{{option}} COLUMN.',
+  columnNeeded: 'The task {{task}} needs a column for “{{option}}”. Choose a column for “{{option}}”.',
+  columnNeeded_terminal: 'The task {{task}} needs a column for --{{option}}. Add --{{option}} COLUMN.',
   contextNotUsed:
+    'The task {{task}} does not use a second text. The chat task joins a column named context or input to the one named instruction, prompt or question.',
+  contextNotUsed_terminal:
     'The task {{task}} does not use --pair. With --task chat and no other column options, a column named context or input is joined to the one named instruction, prompt or question.',
-  pairNotUsed: 'The task {{task}} does not use a second text. Omit --pair, or choose --task pair.',
+  pairNotUsed: 'The task {{task}} does not use a second text. Deselect that column, or choose the task “Text pairs”.',
+  pairNotUsed_terminal: 'The task {{task}} does not use a second text. Omit --pair, or choose --task pair.',
   hospitalWithoutRows:
     'A hospital in the split file has no usable rows. Assign it rows that have both a text and a label.',
   splitBeyondRows:
@@ -118,7 +151,8 @@ export const rowFailures = {
   fieldInLine: 'The field "{{field}}" in line {{line}} of {{name}} {{problem}}{{advice}}',
   fieldInDataset: 'The field "{{field}}" in the dataset {{name}} {{problem}}',
   unfitValue: 'has a value that does not fit its type. Correct the value.',
-  otherFieldType: ' A schema (--schema) can give the field another type.',
+  otherFieldType: ' A form definition (schema) can give the field another type.',
+  otherFieldType_terminal: ' A schema (--schema) can give the field another type.',
   fieldNotInDataset:
     'The field "{{field}}" is not in the dataset {{name}}. Import the table again with a column of that name.',
   fieldDefinition: 'The field "{{field}}" {{problem}}. Correct the schema, or choose other fields.',
@@ -126,6 +160,8 @@ export const rowFailures = {
   fieldAmbiguous:
     'The field "{{field}}" shares its label with another field, so its column in {{name}} is unclear. Export the table with variable names.',
   fieldWithoutColumn:
+    'The field "{{field}}" has no column in {{name}}. Add the column, or choose other fields. The columns are: {{columns}}.',
+  fieldWithoutColumn_terminal:
     'The field "{{field}}" has no column in {{name}}. Add the column, or choose the fields with --label. The columns are: {{columns}}.',
   fieldValue: 'The field "{{field}}" cannot have this value. Correct it, or leave it empty.',
   fieldNotImported: 'The field "{{field}}" is not in {{title}}. Import the table with a column of that name.',

@@ -80,37 +80,47 @@ export const runFailures = {
   otherBaseModel:
     'The model {{name}} differs from the base model that this run was trained on. Restore the original model.',
   limitTooHigh:
-    'This model and adapter can read at most {{limit}} tokens, so the maximum text length must be lowered. Set it with --max-tokens.',
+    'This model and adapter can read at most {{limit}} tokens, so the maximum text length must be lowered. Set it with $t(controls.maxTokens).',
   rowsTooLong:
-    'Most rows are longer than {{limit}} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with --max-tokens.',
+    'Most rows are longer than {{limit}} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with $t(controls.maxTokens).',
   formNotPrivate:
     'Differential privacy does not cover the model’s form, so a form that is inferred from the rows could reveal their values. {{advice}}.',
-  defineForm: 'Define the form with --schema',
+  defineForm: 'Define the form with $t(controls.schema)',
   importWithSchema: 'Import the table again with a schema',
   labelsNotPrivate:
+    'Fewer than {{minimum}} patients have {{rare}} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels, or remove those rows.',
+  labelsNotPrivate_terminal:
     'Fewer than {{minimum}} patients have {{rare}} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels with --labels, or remove those rows.',
   evaluating: 'Evaluating {{rows}} rows',
-  smallerSets: 'smaller validation and test sets (--split)',
+  smallerSets: 'smaller validation and test sets',
+  smallerSets_terminal: 'smaller validation and test sets (--split)',
   linearStage: 'The linear stage',
   smallerModel: 'a smaller model',
   labelMemory:
     '{{work}} with {{labels}} labels needs at least {{needed}} of memory, but only {{memory}} can be used here. Choose {{advice}}, or fewer labels.',
   patientInTwoHospitals:
+    'The split file assigns one patient’s rows to several hospitals, so the guarantee of differential privacy would not hold for that patient. Assign each patient to one hospital, or remove the hospitals from the file.',
+  patientInTwoHospitals_terminal:
     'The split file assigns one patient’s rows to several hospitals, so the --epsilon guarantee would not hold for that patient. Assign each patient to one hospital, or remove the hospitals from the file.',
   trainingMemory:
     'Training {{name}} needs at least {{needed}} of memory, {{weights}} of it for the weights, {{rows}} for the rows and {{text}} for the longest text. Only {{memory}} can be used here. It would fit with {{ways}}.',
   rowMemory:
+    'The data has {{rows}} rows, but the {{memory}} of memory that one process can use for rows holds at most {{limit}}. Use fewer rows.',
+  rowMemory_terminal:
     'The data has {{rows}} rows, but the {{memory}} of memory that one process can use for rows holds at most {{limit}}. Use fewer rows, for example with --most-rows.',
   textColumnEmpty: 'The column "{{column}}" is empty in every row of {{name}}. Choose another text column.',
   otherLabels:
     'The column "{{column}}" does not contain this adapter’s labels ({{labels}}). Choose another column for the true labels, or none.',
   adapterWithoutLabels: 'the adapter has no labels',
   excelRows: 'An Excel workbook can hold at most {{limit}} rows. Save the predictions as CSV instead.',
-  formWithoutTruth:
+  formWithoutTruth: 'A form has no single column of true labels. Choose none.',
+  formWithoutTruth_terminal:
     'A form has no single column of true labels. Choose none, or measure the model with cloister evaluate.',
   rowWithoutId:
     'Row {{row}} of {{name}} has no ID, so it cannot be assigned to a patient. Add the ID, or remove the row.',
   patientColumnNeeded:
+    'This model predicts from all notes of a patient together. Choose the column with the patient ID as the ID column.',
+  patientColumnNeeded_terminal:
     'This model predicts from all notes of a patient together. Choose the column with the patient ID as the ID column (--id).',
   patientModelInTable:
     'This model predicts one label for each patient, but a dataset’s table holds one for each note. Predict a file with the notes and their patient IDs instead.',
@@ -118,12 +128,17 @@ export const runFailures = {
   comparedRowsChanged:
     'The rows have changed since this comparison began, and scores on different rows cannot be compared. Resume the comparison to run all methods on the current rows.',
   localOnlyBudget: 'Hospitals train alone without differential privacy, which this dataset’s privacy budget forbids.',
-  comparisonExists:
+  comparisonExists: 'The folder {{folder}} is not empty. Choose another, or resume the comparison that it holds.',
+  comparisonExists_terminal:
     'The folder {{folder}} is not empty. Choose another with --out, or add --resume if it holds a comparison.',
-  comparisonMissing: 'No comparison was found to resume. Give --resume the folder that contains its comparison.json.',
+  comparisonMissing: 'No comparison was found to resume. Choose the folder that contains its comparison.json.',
+  comparisonMissing_terminal:
+    'No comparison was found to resume. Give --resume the folder that contains its comparison.json.',
   comparisonDiffers: '{{flag}} differs from the settings of this comparison. Leave it out, or start a new comparison.',
   unknownMethod: 'There is no method “{{name}}”. Choose from {{known}}.',
   foldsRefused:
+    'Cross-validation needs labelled data, a new classification head, and the default learning rate. Turn off $t(controls.folds), or change those settings.',
+  foldsRefused_terminal:
     'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.',
   noTestForms:
     'No form in the test set has been filled in, so the model cannot be evaluated. Fill in or review more forms.',
@@ -147,14 +162,20 @@ export const runFailures = {
   buildsOn: 'This adapter builds on the adapter of',
   otherTask: 'The dataset {{title}} is for the task {{task}}, not {{chosen}}.',
   unexpectedLabels:
+    '{{name}} contains labels other than the expected ones ({{labels}}). Map them, or import the data with the expected labels.',
+  unexpectedLabels_terminal:
     '{{name}} contains labels other than the expected ones ({{labels}}). Map them with --map, or import the data with the expected labels.',
   notADetector:
+    'This adapter cannot detect identifiers. Choose an adapter that was trained for entity recognition, on labels such as NAME, PLACE or DATE.',
+  notADetector_terminal:
     'This adapter cannot detect identifiers. Choose an adapter that was trained with --task spans, on labels such as NAME, PLACE or DATE.',
   studyGone: 'This study is no longer on this computer. Open its invitation again.',
   notAgreedNothingSent: 'This hospital has not agreed to the study’s terms. No data was read or sent.',
   softwareChanged:
     'The study’s list of accepted server software has changed since it was shown. Review the list again.',
   softwareNotApproved:
+    'The study office now accepts server software that this hospital has not approved. Nothing was sent to that software. Review the change.',
+  softwareNotApproved_terminal:
     'The study office now accepts server software that this hospital has not approved. Nothing was sent to that software. Run the same command again to review the change.',
   tooLargeForExcel: '{{what}} for an Excel workbook. Export the table as CSV instead.',
   tooManyLines: 'There are too many rows',
@@ -178,11 +199,16 @@ export const runFailures = {
     'REDCap takes one row for each record, but rows {{first}} and {{second}} of the table have the same record ID.',
   cannotCombine: 'These settings cannot be combined.',
   diskFull: 'The disk is full. Free some space and try again.',
-  noPermission:
-    'Cloister has no permission to write to this folder. Change its permissions or choose another folder, and try again.',
   accessDenied: 'Permission was denied. Choose a folder that you have access to, or change the folder’s permissions.',
   fileLocked: 'A file was locked by another program. Close that program and try again.',
-  actionFailed: 'The action failed. Try again.',
+  libraryMissing:
+    'A library that Cloister needs cannot be loaded. Reinstall Cloister, and check whether security software is blocking its files.',
+  libraryMissingOnWindows:
+    'A library that Cloister needs cannot be loaded. Install Microsoft’s Visual C++ runtime (vc_redist.x64.exe, 14.44 or newer). If it is already installed, reinstall Cloister, and check whether security software is blocking its files.',
+  stopped: 'Stopped on request.',
+  enclaveBug:
+    'An internal error occurred in Cloister’s data process (the enclave). This is a bug in Cloister. No data was sent anywhere.',
   both: '{{first}} {{second}}',
   englishOnly: '{{value}}',
+  terminalOnly: '{{value}}',
 } as const;

@@ -2,6 +2,8 @@
 
 export const tfjsFailures = {
   tfjsNodeUnloadable:
+    'tfjs-node cannot be loaded ({{cause}}). Install it again. To use WebAssembly instead, unset CLOISTER_TFJS_NODE or remove tfjs-node. Its folder is {{folder}}.',
+  tfjsNodeUnloadable_terminal:
     'tfjs-node cannot be loaded ({{cause}}). Run cloister tfjs-node install. To use WebAssembly instead, unset CLOISTER_TFJS_NODE or remove tfjs-node. Its folder is {{folder}}.',
   tfjsNodeNotFetched:
     'npm could not install tfjs-node ({{cause}}). Check that npm is on the PATH and can reach its registry.',

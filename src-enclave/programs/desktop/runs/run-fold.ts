@@ -7,7 +7,7 @@ import type { RunEvent, RunPlan } from '../../../common/schemas/results/run-even
 import { noLinks } from '../../../common/schemas/results/run-links.ts';
 import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../../common/schemas/results/run-record.ts';
 import { RunHistory } from '../../../reports/run-history.ts';
-import { sanitiseMessage } from '../../support/sanitise-errors.ts';
+import { withoutFolders } from '../../../common/i18n/app-failure.ts';
 import { LossCurve } from './loss-curve.ts';
 import type { RunFacts } from './run-files.ts';
 import { RunPlace } from './run-phase.ts';
@@ -170,7 +170,7 @@ export class RunFold {
       roundRows: this.#rowsFrom(from.roundRows),
       warnings: [...warnings.values()]
         .slice(from.warnings)
-        .map(({ code, message, note }) => ({ code, message: sanitiseMessage(message), ...(note && { note }) })),
+        .map(({ code, message, note }) => ({ code, message: withoutFolders(message), ...(note && { note }) })),
     };
   }
 

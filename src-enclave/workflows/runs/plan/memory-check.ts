@@ -1,6 +1,6 @@
 // Checks before training starts whether it fits this computer's memory. If not, it is refused with the settings that would fit.
 
-import { englishOr, failureFor, phrase, quantity } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, phrase, quantity, terminalOr } from '../../../common/i18n/failure-messages.ts';
 import { formatBytes } from '../../../reports/format.ts';
 import { memoryShortage } from './memory-need.ts';
 
@@ -17,6 +17,6 @@ export function expectMemory(...training: Parameters<typeof memoryShortage>): vo
     rows: quantity(formatBytes(rowBytes)),
     text: quantity(formatBytes(step)),
     memory: quantity(formatBytes(memory)),
-    ways: englishOr(ways, phrase('smallerModel')),
+    ways: terminalOr(ways, phrase('smallerModel')),
   });
 }
