@@ -2,7 +2,8 @@
 // other invalid line causes a Failure with its line number.
 
 import { createReadStream } from 'node:fs';
-import { asFailure, Failure, hasCode } from '../common/base/failure.ts';
+import { asFailure, hasCode, type Failure } from '../common/base/failure.ts';
+import { failureFor } from '../common/i18n/failure-messages.ts';
 import { withConfusion } from '../common/schemas/results/case-figures.ts';
 import { runEventSchema, type RunEvent } from '../common/schemas/results/run-events.ts';
 
@@ -29,10 +30,7 @@ const withoutLargeMatrix = (event: RunEvent): RunEvent =>
     : event;
 
 function invalidLine(number: number): Failure {
-  return new Failure(
-    'run-invalid',
-    `Line ${number} of metrics.jsonl is not a valid run event. The file was changed or damaged. Run the training again.`,
-  );
+  return failureFor('run-invalid', 'eventInvalid', { line: String(number) });
 }
 
 /** Yields the parts of the file between newlines. The last one is empty unless the last line is incomplete. */
@@ -42,11 +40,7 @@ async function* linesOf(path: string): AsyncGenerator<{ readonly line: string; r
     for await (const chunk of createReadStream(path, { encoding: 'utf8', highWaterMark: 2 ** 20 })) {
       const [first = '', ...others] = String(chunk).split('\n');
       rest += first;
-      if (rest.length > maxLineLength)
-        throw new Failure(
-          'run-invalid',
-          `${path} has a line that is too large for a run’s event log. Specify a run folder.`,
-        );
+      if (rest.length > maxLineLength) throw failureFor('run-invalid', 'eventTooLarge', { path });
       for (const next of others) {
         yield { line: rest, isComplete: true };
         rest = next;
@@ -54,8 +48,7 @@ async function* linesOf(path: string): AsyncGenerator<{ readonly line: string; r
     }
     yield { line: rest, isComplete: false };
   } catch (error) {
-    if (hasCode(error, 'ENOENT'))
-      throw new Failure('run-missing', `${path} does not exist. Specify a run folder.`, { cause: error });
+    if (hasCode(error, 'ENOENT')) throw failureFor('run-missing', 'eventsMissing', { path }, { cause: error });
     throw asFailure(error, `reading ${path}`);
   }
 }

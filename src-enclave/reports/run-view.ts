@@ -1,7 +1,7 @@
 // Prepares a run's data for the report, in one language. It contains no markup.
 
 import { sumBy, sumOf } from '../common/base/sums.ts';
-import { Failure } from '../common/base/failure.ts';
+import { failureFor } from '../common/i18n/failure-messages.ts';
 import { measureOf, scoreBy } from '../common/schemas/results/case-figures.ts';
 import { aggregationNames } from '../common/wire/aggregation-rule.ts';
 import type { Measure } from '../common/schemas/results/metrics.ts';
@@ -69,11 +69,7 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
   const told = new RunHistory();
   for (const event of events) told.apply(event);
   const { startedAt, plan, isResumed, result, test, outcome } = told;
-  if (startedAt === null || plan === null || outcome === null)
-    throw new Failure(
-      'run-invalid',
-      'The report cannot be created, because the run’s event log has no start event. Run the training again.',
-    );
+  if (startedAt === null || plan === null || outcome === null) throw failureFor('run-invalid', 'eventsWithoutStart');
   const contributions = [...told.contributions.values()]
     .flatMap((ofRound) => [...ofRound.values()])
     .toSorted((a, b) => a.round - b.round);

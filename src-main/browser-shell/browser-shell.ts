@@ -3,7 +3,7 @@
 
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import type { Fork } from '../../src-enclave/workflows/host/enclave-process.ts';
 import type { Shell } from '../services/shell.ts';
 import type { Downloads } from './downloads.ts';
@@ -83,11 +83,7 @@ const fileSecrets: Shell['secrets'] = {
   isEncrypted: async () => false,
   protect: async (text) => Buffer.concat([Buffer.from([plainMark]), Buffer.from(text, 'utf8')]),
   reveal: async (bytes) => {
-    if (bytes[0] !== plainMark)
-      throw new Failure(
-        'option-invalid',
-        'The model hub’s access token was saved by the desktop app and cannot be read in a browser. Enter the token again in Settings.',
-      );
+    if (bytes[0] !== plainMark) throw failureFor('option-invalid', 'hubTokenOfDesktop');
     return Buffer.from(bytes.subarray(1)).toString('utf8');
   },
 };

@@ -1,7 +1,7 @@
 // Validates the file names of an upload: they must be safe on every supported file system and stay inside the upload's folder. Only names
 // are checked here; the contents are checked when the model is added.
 
-import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import type { UploadBegin } from '../contract/uploads.ts';
 
 const maxDepth = 8;
@@ -28,17 +28,13 @@ function isPlainName(name: string): boolean {
 export function uploadSegments({ kind, files }: UploadBegin): readonly (readonly string[])[] {
   const all = files.map(({ name }) => name.normalize('NFC').split('/'));
   if (!all.every((segments) => segments.length <= maxDepth && segments.every(isPlainName)))
-    throw new Failure(
-      'option-invalid',
-      'A file name is not allowed. Rename the file using only letters, digits, dots and hyphens, and choose it again.',
-    );
+    throw failureFor('option-invalid', 'uploadNameRefused');
   const [root] = all[0] ?? [];
   const isWellFormed =
     kind !== 'folder'
       ? all.length === 1 && all[0]?.length === 1
       : all.every((segments) => segments.length > 1 && segments[0] === root);
-  if (!isWellFormed)
-    throw new Failure('option-invalid', 'Choose a single file, or a single folder that contains a model’s files.');
+  if (!isWellFormed) throw failureFor('option-invalid', 'uploadSingleItem');
   expectDistinct(all);
   return all;
 }
@@ -57,8 +53,5 @@ function expectDistinct(all: readonly (readonly string[])[]): void {
     ),
   );
   if (new Set(names).size < names.length || names.some((name) => folders.has(name)))
-    throw new Failure(
-      'option-invalid',
-      'Two files in the folder have the same name. Rename one of them and choose the folder again.',
-    );
+    throw failureFor('option-invalid', 'uploadNameTwice');
 }

@@ -10,6 +10,7 @@ import { Transform, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { expectRoom, freeDiskBytes, type FreeBytes } from '../../src-enclave/common/base/disk-space.ts';
 import { asFailure, Failure } from '../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import type { UploadBegin } from '../contract/uploads.ts';
 import { uploadSegments } from './upload-names.ts';
 
@@ -53,8 +54,7 @@ export class Uploads {
   /** @throws Failure option-invalid, disk-full, no-permission. */
   async begin(wanted: UploadBegin): Promise<string> {
     const names = uploadSegments(wanted);
-    if (this.#uploads.size >= this.#maxConcurrent)
-      throw new Failure('option-invalid', 'Too many uploads are in progress. Wait for them to finish and try again.');
+    if (this.#uploads.size >= this.#maxConcurrent) throw failureFor('option-invalid', 'uploadsTooMany');
     const id = randomBytes(16).toString('hex');
     const folder = join(this.#folder, id);
     const parts = names.map((segments, index): Part => ({
@@ -93,7 +93,7 @@ export class Uploads {
     const upload = this.#find(id);
     const part = upload.parts[index];
     if (part === undefined || part.state !== 'waiting' || upload.failure !== null)
-      throw new Failure('message-invalid', 'The upload does not expect this file.');
+      throw failureFor('message-invalid', 'uploadUnexpected');
     part.state = 'arriving';
     if (upload.idle !== null) clearTimeout(upload.idle);
     try {
@@ -104,10 +104,7 @@ export class Uploads {
       part.state = 'done';
     } catch (error) {
       const failure = asFailure(error, 'receiving the upload', tryAgain);
-      upload.failure =
-        failure instanceof Failure
-          ? failure
-          : new Failure('cancelled', 'The upload was interrupted. Choose the file or folder again.');
+      upload.failure = failure instanceof Failure ? failure : failureFor('cancelled', 'uploadInterrupted');
       await rm(upload.folder, { recursive: true, force: true });
       throw upload.failure;
     } finally {
@@ -123,9 +120,7 @@ export class Uploads {
     const upload = this.#find(id);
     const failure =
       upload.failure ??
-      (upload.parts.every(({ state }) => state === 'done')
-        ? null
-        : new Failure('cancelled', 'The upload is incomplete. Choose the file or folder again.'));
+      (upload.parts.every(({ state }) => state === 'done') ? null : failureFor('cancelled', 'uploadIncomplete'));
     if (failure !== null) {
       await this.#discard(upload);
       throw failure;
@@ -161,8 +156,7 @@ export class Uploads {
 
   #find(id: string): Upload {
     const upload = this.#uploads.get(id);
-    if (upload === undefined)
-      throw new Failure('cancelled', 'The upload was cancelled or timed out. Choose the file or folder again.');
+    if (upload === undefined) throw failureFor('cancelled', 'uploadCancelled');
     return upload;
   }
 
@@ -192,7 +186,7 @@ export class Uploads {
 }
 
 function changedSize(): Failure {
-  return new Failure('data-invalid', 'A file changed during the upload. Choose the file or folder again.');
+  return failureFor('data-invalid', 'uploadChanged');
 }
 
 function exactly(sizeBytes: number): Transform {

@@ -5,12 +5,12 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { App } from 'electron';
 import { writeFileAtomically } from '../../src-enclave/common/base/atomic-file.ts';
-import { asFailure, Failure } from '../../src-enclave/common/base/failure.ts';
+import { asFailure } from '../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 
 /** Quotes a path for the Exec key. Backslashes are escaped twice: for the argument and for the value ("Desktop Entry Specification"). */
 function quoted(path: string): string {
-  if (/\p{Cc}/u.test(path))
-    throw new Failure('option-invalid', 'Cloister’s path contains a control character. Move it to another folder.');
+  if (/\p{Cc}/u.test(path)) throw failureFor('option-invalid', 'loginPathInvalid');
   return `"${path
     .replaceAll(/["`$\\]/g, '\\$&')
     .replaceAll('\\', '\\\\')
@@ -25,15 +25,12 @@ export async function setStartAtLogin(
   { platform, execPath, env }: Pick<NodeJS.Process, 'platform' | 'execPath' | 'env'>,
   isOn: boolean,
 ): Promise<void> {
-  if (!app.isPackaged) throw new Failure('option-invalid', 'Only the installed app can start at login.');
+  if (!app.isPackaged) throw failureFor('option-invalid', 'loginNeedsInstalledApp');
   if (platform !== 'linux') {
     app.setLoginItemSettings({ openAtLogin: isOn });
     // macOS ignores the request of an unsigned app without an error (Electron, "Code Signing").
     if (isOn && platform === 'darwin' && app.getLoginItemSettings().status !== 'enabled')
-      throw new Failure(
-        'no-permission',
-        'macOS did not enable the start at login. Allow Cloister under System Settings › General › Login Items, and try again. The app must be signed.',
-      );
+      throw failureFor('no-permission', 'loginRefusedByMac');
     return;
   }
   const file = join(app.getPath('appData'), 'autostart', 'cloister.desktop');

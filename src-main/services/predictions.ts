@@ -2,7 +2,7 @@
 // leave or reload the page, and the job can resume after a stop or an enclave restart.
 
 import { rm } from 'node:fs/promises';
-import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import type { Client } from '../../src-enclave/common/ipc/contract.ts';
 import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
 import type {
@@ -43,11 +43,7 @@ export class Predictions {
 
   /** @throws Failure run-busy; RemoteFailure ticket-unknown. */
   start(order: Order): void {
-    if (this.#state?.state === 'working')
-      throw new Failure(
-        'run-busy',
-        'Predictions are already running for another file. Wait for them to finish, or stop them.',
-      );
+    if (this.#state?.state === 'working') throw failureFor('run-busy', 'predictionsRunning');
     const { id, from } = order;
     const fileName = 'ticket' in order ? this.#options.tickets.peek(order.ticket).fileName : null;
     const progress = order === this.#order ? (this.#state?.progress ?? null) : null;

@@ -4,7 +4,7 @@
 import { statfs } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 
-import { Failure, hasCode } from './failure.ts';
+import { Failure, hasCode, translatable } from './failure.ts';
 
 /** Returns the free bytes on the disk that holds a folder. The folder need not exist yet. */
 export type FreeBytes = (folder: string) => Promise<number>;
@@ -41,8 +41,12 @@ export async function expectRoom(
   if (wanted <= free) return;
   throw new Failure(
     'disk-full',
-    `${what} needs ${describeBytes(neededBytes)}, but the disk has only ${describeBytes(free)} free. Free at ` +
-      `least ${describeBytes(wanted - free)} and try again.`,
+    translatable(
+      `${what} needs ${describeBytes(neededBytes)}, but the disk has only ${describeBytes(free)} free. Free at ` +
+        `least ${describeBytes(wanted - free)} and try again.`,
+      'diskTooSmall',
+      { needed: neededBytes, free, missing: wanted - free },
+    ),
   );
 }
 

@@ -165,34 +165,31 @@ export function isAbort(thrown: unknown, signal: AbortSignal): boolean {
 export function asFailure(error: unknown, doing: string, next = 'run the same command with --resume'): unknown {
   if (!(error instanceof Error) || !('code' in error)) return error;
   // The translations do not say what was being done, because `doing` is English.
-  const translatedAs = (key: string): FailureOptions => ({ cause: error, sentence: { code: `failures.${key}` } });
+  const failure = (code: FailureCode, key: string, text: string): Failure =>
+    new Failure(code, translatable(text, key), { cause: error });
   switch (error.code) {
     case 'ENOSPC':
     case 'EDQUOT':
-      return new Failure(
-        'disk-full',
-        `The disk ran out of space while ${doing}. Free some space and ${next}.`,
-        translatedAs('diskFull'),
-      );
+      return failure('disk-full', 'diskFull', `The disk ran out of space while ${doing}. Free some space and ${next}.`);
     case 'EACCES':
     case 'EPERM':
     case 'EROFS':
-      return new Failure(
+      return failure(
         'no-permission',
+        'accessDenied',
         `Permission was denied while ${doing}. Choose a folder that you have access to, or change the folder's permissions.`,
-        translatedAs('accessDenied'),
       );
     case 'EBUSY':
-      return new Failure(
+      return failure(
         'no-permission',
+        'fileLocked',
         `A file was locked by another program while ${doing}. Close that program and ${next}.`,
-        translatedAs('fileLocked'),
       );
     case 'ERR_DLOPEN_FAILED':
-      return new Failure(
+      return failure(
         'library-missing',
+        process.platform === 'win32' ? 'libraryMissingOnWindows' : 'libraryMissing',
         `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`,
-        translatedAs(process.platform === 'win32' ? 'libraryMissingOnWindows' : 'libraryMissing'),
       );
     default:
       return error;

@@ -8,7 +8,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
-import { asFailure, Failure, hasCode } from './failure.ts';
+import { asFailure, Failure, hasCode, type FailureMessage } from './failure.ts';
 import { isRunning, ownIdentity, processIdentitySchema } from './process-identity.ts';
 import { rename } from './rename.ts';
 
@@ -93,7 +93,7 @@ async function writeClaim(path: string, claim: Claim): Promise<void> {
  * @param patienceMs How long to wait for the current holder, which may be about to exit.
  * @throws Failure data-folder-in-use, no-permission, disk-full.
  */
-export async function takeFolder(folder: string, inUse: string, patienceMs = 0): Promise<FolderLock> {
+export async function takeFolder(folder: string, inUse: string | FailureMessage, patienceMs = 0): Promise<FolderLock> {
   const own = `${claimPrefix}${process.pid}-${randomBytes(6).toString('hex')}`;
   const path = join(folder, own);
   const claim: Claim = { ...(await ownIdentity()), isHeld: false };
@@ -124,7 +124,7 @@ export async function takeFolder(folder: string, inUse: string, patienceMs = 0):
 /** Runs `work` while this process holds the folder's lock. The other parameters and the failures are those of `takeFolder`. */
 export async function withFolderLock<Result>(
   folder: string,
-  inUse: string,
+  inUse: string | FailureMessage,
   work: () => Result | Promise<Result>,
   patienceMs = 0,
 ): Promise<Result> {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 
 import { syncFolder } from './atomic-file.ts';
 import { expectDefined } from './expect.ts';
-import { asFailure, Failure, hasCode, whileDoing } from './failure.ts';
+import { asFailure, Failure, hasCode, translatable, whileDoing } from './failure.ts';
 import { readIfThere } from './read-if-exists.ts';
 import { isSealed, type Content } from './sealed-bytes.ts';
 import { fromStored, sealingKeyFor, toStored } from './sealed-folders.ts';
@@ -58,7 +58,11 @@ export async function openJournal(
   const damaged = (): Failure =>
     new Failure(
       'run-invalid',
-      `The journal ${name} in ${folder} is damaged. Restore the folder from a backup, or start again in a new folder.`,
+      translatable(
+        `The journal ${name} in ${folder} is damaged. Restore the folder from a backup, or start again in a new folder.`,
+        'journalDamaged',
+        { name, folder },
+      ),
     );
 
   const settle = async (): Promise<{ newest: Slot | null; sequence: number }> => {
@@ -133,7 +137,10 @@ export async function peekJournal(folder: string, name: string): Promise<Journal
   const entries = await Promise.all(slots.map(async (slot) => await slot.read()));
   const [newest] = entries.flatMap((entry) => entry ?? []).sort((left, right) => right.sequence - left.sequence);
   if (newest === undefined && slots.every((slot) => slot.isPresent))
-    throw new Failure('run-invalid', `The journal ${name} in ${folder} is damaged.`);
+    throw new Failure(
+      'run-invalid',
+      translatable(`The journal ${name} in ${folder} is damaged.`, 'journalDamaged', { name, folder }),
+    );
   return newest ?? null;
 }
 

@@ -4,7 +4,7 @@
 
 import { createHash, hkdfSync } from 'node:crypto';
 import { basename, resolve, sep } from 'node:path';
-import { Failure } from './failure.ts';
+import { Failure, translatable } from './failure.ts';
 import {
   isSealed,
   keyIdOf,
@@ -67,11 +67,19 @@ export const missingKey = (path: string, hasOtherKey: boolean): Failure =>
   hasOtherKey
     ? new Failure(
         'run-invalid',
-        `${path} is damaged, or was encrypted with the key of other stored data. Use it on the computer where it was written, or restore that computer’s stored data from a backup.`,
+        translatable(
+          `${path} is damaged, or was encrypted with the key of other stored data. Use it on the computer where it was written, or restore that computer’s stored data from a backup.`,
+          'sealedWithOtherKey',
+          { path },
+        ),
       )
     : new Failure(
         'vault-locked',
-        `${path} is encrypted with the key of the stored data. Unlock the stored data, for example with --passphrase-file.`,
+        translatable(
+          `${path} is encrypted with the key of the stored data. Unlock the stored data, for example with --passphrase-file.`,
+          'sealedAndLocked',
+          { path },
+        ),
       );
 
 /**
@@ -92,6 +100,9 @@ export function fromStored<Memory extends ArrayBufferLike>(
   if (key === undefined) throw missingKey(path, known.length > 0);
   const length = unsealInPlace(key, basename(path), bytes);
   if (length === null)
-    throw new Failure('run-invalid', `The encrypted file ${path} is damaged. Restore it from a backup.`);
+    throw new Failure(
+      'run-invalid',
+      translatable(`The encrypted file ${path} is damaged. Restore it from a backup.`, 'sealedFileDamaged', { path }),
+    );
   return bytes.subarray(0, length);
 }

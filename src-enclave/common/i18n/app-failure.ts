@@ -8,7 +8,7 @@ const maxDetailLength = 4000;
 
 /** Matches a web address, or else a path with at least one separator, such as `/home/me/x`, `C:\Users\me\x` or `../x`. */
 const addressOrPath =
-  /\b((?:http|ws)s?:\/\/\S*)|(?<!\w)(?:[A-Za-z]:|\.{1,2}|~)?(?:[\\/][^\s\\/"'“”‘’<>|:;,()]+)+[\\/]?/g;
+  /\b((?:http|ws)s?:\/\/\S*)|(?<!\w)(?:[A-Za-z]:|\.{1,2}|~|\\)?(?:[\\/][^\s\\/"'“”‘’<>|:;,()]+)+[\\/]?/g;
 
 /** True for an argument that is one absolute path, which may contain spaces, rather than a sentence that begins with one. */
 const isWholePath = (text: string): boolean => /^(?:[A-Za-z]:[\\/]|\\\\|~?\/)/.test(text) && !text.endsWith('.');

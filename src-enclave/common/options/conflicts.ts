@@ -8,7 +8,7 @@ import type { commandOptions } from './commands.ts';
 import type { ChosenIn } from './option-schemas.ts';
 import { complainTo } from './option-values.ts';
 import { hasFields, supports, type Task } from '../schemas/tasks/index.ts';
-import { Failure } from '../base/failure.ts';
+import { failureFor, terminalOr } from '../i18n/failure-messages.ts';
 import { expectCombination } from './combinations/refusals.ts';
 import { shieldedFlag } from './combinations/settings.ts';
 import { keepsModelOnServer } from './model-owner.ts';
@@ -102,7 +102,7 @@ export function expectCombinable(choices: Choices, task: Task, given: readonly s
     isInSteps: choices.together === 'steps',
     isSplit: isSplit(choices),
   });
-  if (problem !== null) throw new Failure('option-invalid', `--aggregate ${problem}.`);
+  if (problem !== null) throw failureFor('option-invalid', 'aggregationRefused', { problem: terminalOr(problem) });
 }
 
 /**

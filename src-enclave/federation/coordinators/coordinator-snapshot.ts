@@ -3,8 +3,9 @@
 
 import { z } from 'zod';
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { stageRecordSchema } from '../../common/schemas/results/stage-record.ts';
 import { closedSumSchema } from '../../security/secagg/sum-server.ts';
 import { shareSchema } from './batch-schedule.ts';
@@ -277,8 +278,4 @@ export type CoordinatorSnapshot = {
 export type SavedCoordinator = Omit<CoordinatorSnapshot, 'contributions'> &
   Partial<Pick<CoordinatorSnapshot, 'contributions'>>;
 
-export const damagedSnapshot = (): Failure =>
-  new Failure(
-    'run-invalid',
-    'The coordinator’s saved state is damaged. Restore the run folder from a backup, or start a new run.',
-  );
+export const damagedSnapshot = (): Failure => sharedFailure('run-invalid', 'coordinatorStateDamaged');

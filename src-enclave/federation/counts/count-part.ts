@@ -2,7 +2,7 @@
 // (secagg/sum-hospital.ts). The hospital writes its state to disk before it responds, so the server cannot unmask two sums that differ by a
 // single hospital.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { countsAlone } from '../../common/schemas/study/count-terms.ts';
@@ -144,8 +144,7 @@ export async function* modelToValidate(
 }
 
 export function expectNotCalledOff({ training }: CountView): void {
-  if (training === 'called-off')
-    throw new Failure('study-too-small', 'The study office has cancelled the study. No model was trained.');
+  if (training === 'called-off') throw failureFor('study-too-small', 'studyCancelled');
 }
 
 /** Removes a validating hospital from the study. It returns once the server has recorded this on disk. */

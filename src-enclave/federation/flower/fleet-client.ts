@@ -3,7 +3,7 @@
 
 import { createPublicKey, sign, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
 import { answers, decodeFleet, encodeFleet, type FleetType } from './fleet-messages.ts';
@@ -81,10 +81,12 @@ const [maxSecondsAhead, maxSecondsBehind] = [5, 305];
 function expectSameTime(signedMs: number, serverMs: number): void {
   const ahead = Math.floor((signedMs - serverMs) / 1000);
   if (!(ahead >= maxSecondsAhead || -ahead >= maxSecondsBehind)) return;
-  throw new Failure(
-    'enrolment-refused',
-    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s. The SuperLink allows at most ${maxSecondsAhead} seconds ahead or ${maxSecondsBehind} seconds behind. Correct the clock that is wrong, and join again.`,
-  );
+  throw failureFor('enrolment-refused', 'flowerClock', {
+    seconds: String(Math.abs(ahead)),
+    direction: phrase(ahead > 0 ? 'clockAhead' : 'clockBehind'),
+    maxAhead: maxSecondsAhead,
+    maxBehind: maxSecondsBehind,
+  });
 }
 
 export class FleetClient {
@@ -120,7 +122,7 @@ export class FleetClient {
     const { status, body, date } = await this.#post(`/v1/fleet/${path}`, headers, encodeFleet(asked, request), use);
     if (status === 200) return decodeFleet(answered, schema, body);
     if (status === 502 || status === 503 || status === 504)
-      throw new Failure('server-unreachable', `The SuperLink is not ready (HTTP ${status}).`);
+      throw failureFor('server-unreachable', 'flowerNotReady', { status });
     if (status === 401) expectSameTime(Date.parse(time), Date.parse(date ?? ''));
     throw new FleetRefusal(status, errorDetail(body));
   }

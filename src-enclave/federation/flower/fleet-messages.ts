@@ -4,6 +4,7 @@
 import protobuf from 'protobufjs/light.js';
 import { z } from 'zod';
 import { orFail } from '../../common/base/failure.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 
 type Field = readonly [number: number, type: string, rule?: 'repeated' | 'optional'];
 
@@ -109,7 +110,7 @@ export function encodeFleet(type: FleetType, value: Readonly<Record<string, unkn
 /** Decodes and validates a message. @throws Failure message-invalid if the bytes are not a valid message of this type. */
 export function decodeFleet<T>(type: FleetType, schema: z.ZodType<T>, bytes: Uint8Array): T {
   const definition = root.lookupType(type);
-  return orFail('message-invalid', `The SuperLink sent an invalid ${type}. Tell its operator.`, () => {
+  return orFail('message-invalid', failureMessage('flowerMessageInvalid', { type }), () => {
     const value = definition.toObject(definition.decode(bytes), { longs: String, defaults: true, arrays: true });
     return schema.parse(value);
   });

@@ -4,6 +4,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { sha256Hex } from '../../common/base/digest.ts';
 import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { FleetRefusal, fleetCalls, type FleetClient } from './fleet-client.ts';
 import type { Metadata } from './fleet-messages.ts';
 import { allObjects, idsOf, treeOf } from './objects.ts';
@@ -54,11 +55,7 @@ export class FlowerNode {
       this.#id = await this.#enrol(signal);
     } catch (error) {
       if (!(error instanceof FleetRefusal)) throw error;
-      throw new Failure(
-        'enrolment-refused',
-        `The SuperLink rejected this hospital’s node: ${error.message}. If nodes are registered manually, send the SuperLink’s operator the file flower-node.pub from this study’s folder.`,
-        { cause: error },
-      );
+      throw failureFor('enrolment-refused', 'flowerEnrolmentRefused', { reason: error.message }, { cause: error });
     }
     this.#heartbeat ??= setInterval(
       () => {
@@ -242,14 +239,12 @@ export class FlowerNode {
     };
     try {
       for (let tries = 0, isWhole = false; !isWhole; tries++) {
-        if (tries === maxSessions)
-          throw new Failure('server-unreachable', 'The SuperLink repeatedly failed to store this hospital’s reply.');
+        if (tries === maxSessions) throw failureFor('server-unreachable', 'flowerReplyNotStored');
         const { objects_to_push: wanted, session_id: session } = await fleet.call(fleetCalls.pushMessages, request);
         isWhole = true;
         for (const id of wanted) {
           const object = objects.get(id);
-          if (object === undefined)
-            throw new Failure('message-invalid', 'The SuperLink requested an object that this node did not offer.');
+          if (object === undefined) throw failureFor('message-invalid', 'flowerObjectUnknown');
           const { stored } = await fleet.call(fleetCalls.pushObject, {
             node: this.#node,
             run_id: asked.run_id,

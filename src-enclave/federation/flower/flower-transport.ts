@@ -2,7 +2,7 @@
 // round, an `evaluate` message publishes a round's result, and the participant's contribution is sent as the reply.
 
 import type { Transport } from '../../security/channel/transport.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
 import { hasOnlyFiniteValues } from '../shared/tensor-checks.ts';
 import { decodeFrame, encodeFrame, type FederationMessage } from '../../common/wire/federation-messages.ts';
@@ -151,7 +151,7 @@ export class FlowerTransport implements Transport {
   }
 
   #expectOpen(): void {
-    if (this.#isClosed) throw new Failure('transport-closed', 'The connection to the SuperLink was closed.');
+    if (this.#isClosed) throw failureFor('transport-closed', 'flowerClosed');
   }
 
   close(): void {

@@ -2,7 +2,7 @@
 // server app sends requests, so each request brings zero or more frames, and the reply holds the frames that the hospital has queued since
 // its last reply.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { encodeFrame, messageIn } from '../../common/wire/federation-messages.ts';
 import { arraysOf, framesOf } from './carried-frames.ts';
@@ -66,8 +66,7 @@ export class FramesTransport implements Transport {
     }
     this.#run ??= taken.metadata.run_id;
     // The coordinator of a new run does not know this connection. The message stays on disk for the next connection.
-    if (taken.metadata.run_id !== this.#run)
-      throw new Failure('transport-closed', 'The study’s Flower app was restarted.');
+    if (taken.metadata.run_id !== this.#run) throw failureFor('transport-closed', 'flowerRestarted');
     [this.#taken, this.#arrived] = [taken, frames];
     const asked = frames[0] && decodeIdentityFrame(frames[0]);
     if (asked?.kind !== 'node-challenge' || this.#prove === undefined) return;
@@ -79,7 +78,7 @@ export class FramesTransport implements Transport {
   }
 
   #expectOpen(): void {
-    if (this.#isClosed) throw new Failure('transport-closed', 'The connection to the SuperLink was closed.');
+    if (this.#isClosed) throw failureFor('transport-closed', 'flowerClosed');
   }
 
   close(): void {

@@ -6,6 +6,7 @@ import { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
 import { callbackify } from 'node:util';
 import { asError, Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
 import type { HttpResponse, Post } from './fleet-client.ts';
@@ -101,9 +102,7 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
         reject(
           error instanceof Failure
             ? error
-            : new Failure('server-unreachable', `The SuperLink at ${host} cannot be reached: ${error.message}.`, {
-                cause: error,
-              }),
+            : failureFor('server-unreachable', 'flowerUnreachable', { host, reason: error.message }, { cause: error }),
         );
       };
       const call = request(
@@ -113,8 +112,7 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
           let size = 0;
           response.on('data', (part: Buffer) => {
             size += part.length;
-            if (size > maxResponseBytes)
-              call.destroy(new Failure('message-invalid', 'The SuperLink’s response is too large.'));
+            if (size > maxResponseBytes) call.destroy(failureFor('message-invalid', 'flowerResponseTooLarge'));
             else parts.push(part);
           });
           response.on('end', () =>

@@ -13,7 +13,7 @@ import {
 } from '../participants/secure-fedsgd-participant.ts';
 import type { ParticipantOptions, Train } from '../participants/participant.ts';
 import type { Stepping } from '../participants/fedsgd-participant.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { policyOf, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
@@ -209,10 +209,7 @@ export function roundTrainer<Event>(
   const warmup = steps === 1 && policyOf(numbers).skipsSingleStepWarmup ? 0 : numbers.warmup;
   return async function* (round, _rounds, adapter, signal, allLabels, afterLinear) {
     if (noise !== null && round > rounds)
-      throw new Failure(
-        'not-permitted',
-        `The server requested round ${round}, but the privacy budget (ε) covers only ${rounds}. No update was sent. Tell the study office.`,
-      );
+      throw failureFor('not-permitted', 'roundBeyondBudget', { round: String(round), rounds: String(rounds) });
     const start = flatParameters(layout, adapter);
     const usual = {
       ...trainerOptions({ ...numbers, warmup }, rounds * steps, site.hospitals.indexOf(site.name), round),

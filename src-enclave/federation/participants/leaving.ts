@@ -1,7 +1,7 @@
 // The exchange by which a hospital leaves a study: one message and its confirmation. The coordinator accepts nothing from the hospital
 // afterwards.
 
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
 import { decodeFrame, encodeFrame, senderOf } from '../../common/wire/federation-messages.ts';
 import type { Conversation, ParticipantOptions } from './participant.ts';
 
@@ -17,10 +17,9 @@ export function leaving(hospital: Pick<ParticipantOptions<never>, 'id' | 'termsH
       const { message } = decodeFrame(await transport.receive(signal));
       if (message.kind === 'left') return;
       if (message.kind === 'refuse')
-        throw new Failure(
-          'contribution-refused',
-          `${message.reason} Tell the study office that this hospital is leaving the study.`,
-        );
+        throw failureFor('contribution-refused', 'leavingRefused', {
+          reason: englishOr(message.reason, { code: `refusals.${message.code}`, args: { round: message.round } }),
+        });
     }
   };
 }

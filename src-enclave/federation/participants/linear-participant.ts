@@ -3,7 +3,7 @@
 
 import { createHmac } from 'node:crypto';
 import { sha256Hex, sha256OfJson } from '../../common/base/digest.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import type { NamedTensor, NamedTensors } from '../../common/base/named-tensors.ts';
 import { createRandom } from '../../common/base/random.ts';
@@ -112,11 +112,10 @@ export class LinearParticipant<Event> {
   }
 
   #complete(sent: NamedTensors, repeated: readonly string[]): NamedTensors {
-    if (!hasOnlyFiniteValues(sent))
-      throw new Failure('message-invalid', 'The server sent non-finite values (NaN or infinity).');
+    if (!hasOnlyFiniteValues(sent)) throw sharedFailure('message-invalid', 'serverSentNotFinite');
     const earlier = repeated.map((name) => {
       const tensor = this.#tensors.get(name);
-      if (tensor === undefined) throw new Failure('transport-closed', 'An earlier message from the server was lost.');
+      if (tensor === undefined) throw sharedFailure('transport-closed', 'serverMessageLost');
       return [name, tensor] as const;
     });
     return (this.#tensors = new Map([...earlier, ...sent]));

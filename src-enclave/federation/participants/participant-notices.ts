@@ -1,7 +1,8 @@
 // Turns a coordinator's refusals, notices and invalid messages into warnings and failures for the user at a hospital.
 
 import { assertNever } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
+import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import type { MessageOf } from '../coordinators/common-coordinator.ts';
 
 type Warning = { readonly kind: 'warning'; readonly code: string; readonly message: string; readonly round?: number };
@@ -14,14 +15,16 @@ export const linearStageAbandoned: Warning = {
 };
 
 export function planMismatch(id: string): Failure {
-  return new Failure(
-    'plan-mismatch',
-    `The coordinator’s training plan differs from the plan that ${id} approved. Nothing was trained with the unapproved plan. Review and approve the coordinator’s plan first.`,
-  );
+  return sharedFailure('plan-mismatch', 'planNotApproved', { hospital: id });
 }
 
 /** Returns the warning for a refusal that the hospital can continue after. @throws Failure for any other refusal. */
 export function warningOf({ code, reason, round }: MessageOf<'refuse'>, id: string): Warning {
+  // A translation words the reason from its code, because the server sends only English.
+  const why = {
+    code: 'failures.englishOnly',
+    args: { value: reason, other: { code: `refusals.${code}`, args: { round } } },
+  };
   switch (code) {
     case 'late':
     case 'duplicate':
@@ -34,18 +37,12 @@ export function warningOf({ code, reason, round }: MessageOf<'refuse'>, id: stri
     case 'wrong-plan':
       throw planMismatch(id);
     case 'left':
-      throw new Failure(
-        'not-approved',
-        `${reason} Ask the study office to free this hospital’s place in the study, then join again.`,
-      );
+      throw sharedFailure('not-approved', 'hospitalHasLeft', { reason: why });
     case 'unknown-participant':
     case 'wrong-round':
     case 'malformed':
     case 'not-finite':
-      throw new Failure(
-        'contribution-refused',
-        `The coordinator rejected a message from ${id}. ${reason} Contact the server’s operator.`,
-      );
+      throw sharedFailure('contribution-refused', 'messageRejected', { hospital: id, reason: why });
     default:
       return assertNever(code);
   }
@@ -67,15 +64,13 @@ export function describeNotice({ what, until }: MessageOf<'notice'>): string {
 }
 
 export function invalid(what: string, options?: ErrorOptions): Failure {
-  return new Failure(
-    'message-invalid',
-    `The server sent an invalid message: ${what}. Check that this computer and the server run the same version of Cloister.`,
-    options,
-  );
+  return sharedFailure('message-invalid', 'serverMessageInvalid', { what }, options);
 }
 
 export const tooFewRemain = (message: MessageOf<'too-few'>): Failure =>
-  new Failure(
-    'study-too-small',
-    `Other hospitals have left: ${message.remaining} remain and the study needs ${message.quorum}. Round ${message.round} is cancelled, and its updates were not aggregated. ${message.round === 1 ? 'No model has been trained. Ask the study office how to proceed.' : 'This hospital keeps the adapter from the last completed round.'}`,
-  );
+  sharedFailure('study-too-small', 'tooFewRemain', {
+    remaining: message.remaining,
+    quorum: message.quorum,
+    round: String(message.round),
+    outcome: sharedMessage(message.round === 1 ? 'noModelTrained' : 'lastAdapterKept').sentence,
+  });

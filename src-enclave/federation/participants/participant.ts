@@ -14,6 +14,7 @@ import {
   type Sender,
 } from '../../common/wire/federation-messages.ts';
 import { capturing } from '../../common/base/capturing.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { FrameError } from '../../common/wire/tensor-frame.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
 import { LinearParticipant, type LinearOptions } from './linear-participant.ts';
@@ -324,10 +325,7 @@ export class Participant<TrainingEvent> {
     if (!hasShapes(this.#options.isSplit ? adapterIn(tensors) : tensors, this.#options.expectedShapes))
       throw new TypeError('training produced tensors that do not match the adapter');
     if (!Number.isFinite(loss) || !hasOnlyFiniteValues(tensors))
-      throw new Failure(
-        'engine-failed',
-        `Training at ${this.#options.id} produced NaN or infinite values in round ${round}. Lower the learning rate and start again.`,
-      );
+      throw sharedFailure('engine-failed', 'updateNotFinite', { hospital: this.#options.id, round: String(round) });
   }
 
   #read(frame: Uint8Array): FederationFrame {
@@ -354,10 +352,7 @@ export class Participant<TrainingEvent> {
     if (tensors === null) throw invalid('a round was announced without its adapter');
     const adapter = this.#linear !== undefined || this.#options.isSplit ? adapterIn(tensors) : tensors;
     if (!hasShapes(adapter, this.#options.expectedShapes) || !hasOnlyFiniteValues(tensors))
-      throw new Failure(
-        'adapter-mismatch',
-        'The coordinator sent an adapter whose tensors do not match the approved plan. Check that this hospital and the coordinator use the same plan.',
-      );
+      throw sharedFailure('adapter-mismatch', 'coordinatorTensorsDiffer');
     return tensors;
   }
 }

@@ -7,11 +7,12 @@ import { createHmac } from 'node:crypto';
 import { z } from 'zod';
 import { sha256Hex, sha256OfJson } from '../../common/base/digest.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { createRandom } from '../../common/base/random.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { bytesOf } from '../../ml/model/weights/float-buffer.ts';
 import { secretDraws } from '../../security/privacy/noise.ts';
@@ -122,10 +123,7 @@ export const sumId = ({ part, sum }: Pick<Question, 'part' | 'sum'>): string =>
   sha256OfJson([part, sum.isCount ?? false, sum.members.map(({ id, key }) => [id, key])]);
 
 export const unsafeRequest = (what: string): Failure =>
-  new Failure(
-    'contribution-refused',
-    `The server ${what}. Responding could reveal this hospital’s individual contribution, so nothing more was sent. Tell the study office.`,
-  );
+  sharedFailure('contribution-refused', 'requestRevealing', { what });
 
 /**
  * Returns the row count of each member.
@@ -236,10 +234,7 @@ export class SecureFedSgdParticipant {
   #applyMasks(words: Uint32Array, members: StepSum['members'], context: string): void {
     const digest = sha256Hex(new Uint8Array(words.buffer));
     if ((this.#maskedDigests.get(context) ?? digest) !== digest)
-      throw new Failure(
-        'transport-closed',
-        'The server repeated a training step, and this hospital computed a different result. The result was not sent, because secure aggregation needs new keys first.',
-      );
+      throw sharedFailure('transport-closed', 'stepRepeated');
     this.#maskedDigests.set(context, digest);
     this.#masks.hide(words, members, context);
   }

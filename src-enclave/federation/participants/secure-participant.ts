@@ -4,7 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { sha256Hex } from '../../common/base/digest.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
@@ -130,11 +130,7 @@ export class SecureParticipant {
       return { frame: frameOf(answer, part && (await maskedCopy(part))), sent: part === null ? null : trained };
     } catch (error) {
       if (!(error instanceof UnsafeQuestion)) throw error;
-      throw new Failure(
-        'contribution-refused',
-        `The server ${error.message}. Responding could reveal this hospital’s individual contribution, so nothing more was sent. Tell the study office.`,
-        { cause: error },
-      );
+      throw sharedFailure('contribution-refused', 'requestRevealing', { what: error.message }, { cause: error });
     }
   }
 

@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { approvesSoftware } from '../../security/attestation/context.ts';
 import { hospitalRules } from '../../security/attestation/policy-file.ts';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, orFail } from '../../common/base/failure.ts';
+import { orFail } from '../../common/base/failure.ts';
 import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
 import { makeInvitation, parseStudySecret, readTerms } from '../../security/channel/invitation.ts';
 import {
@@ -26,6 +26,7 @@ import { policyFacts } from './study-policy.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { noPolicy } from '../../common/schemas/study/unattested.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 
 const dayMs = 86_400_000;
 const validatorsFile = 'validators.json';
@@ -50,18 +51,14 @@ function readText(path: string): string | null {
 }
 
 function readBeside(folder: string, name: string): Buffer {
-  return orFail(
-    'study-invalid',
-    `${name} is missing from the folder that contains study.json. Restore the study folder from a backup.`,
-    () => readFileSync(join(folder, name)),
-  );
+  return orFail('study-invalid', failureMessage('officeFileMissing', { name }), () => readFileSync(join(folder, name)));
 }
 
 /** @param named The study's folder, or its study.json. @throws Failure study-invalid. */
 export function officePath(named: string): string {
   const path = existsSync(join(named, studyFiles.terms)) ? named : dirname(named);
   if (existsSync(join(path, studyFiles.terms))) return path;
-  throw new Failure('study-invalid', `There is no study in ${named}. Use the folder created by cloister study.`);
+  throw failureFor('study-invalid', 'noStudyInFolder', { path: named });
 }
 
 /** @param named As for `officePath`. @throws Failure study-invalid. */
@@ -110,55 +107,34 @@ export function expectUsable(
   server: string,
   policy: string,
 ): void {
-  if (!isServerAddress(server))
-    throw new Failure('option-invalid', '--server must be the address of the server, such as wss://study.example.org.');
+  if (!isServerAddress(server)) throw failureFor('option-invalid', 'serverAddressInvalid');
   if (unattested !== undefined) {
     if (policy === noPolicy) return;
-    throw new Failure(
-      'policy-refused',
-      'This study’s server is not attested, so it cannot be checked against an attestation policy. To require attestation, create a study without --unattested.',
-    );
+    throw failureFor('policy-refused', 'policyForUnattested');
   }
   const { policy: accepted, validUntilMs } = policyFacts(Buffer.from(policy));
-  if (validUntilMs < Date.now())
-    throw new Failure(
-      'policy-refused',
-      'This attestation policy has expired, so every hospital would reject it. Use a newer policy.',
-    );
+  if (validUntilMs < Date.now()) throw failureFor('policy-refused', 'policyExpired');
   if (attestsHospitals && !approvesSoftware(hospitalRules(Buffer.from(policy)) ?? {}))
-    throw new Failure(
-      'policy-refused',
-      'This attestation policy lists no approved software for hospitals, so the server would reject every hospital. Create the policy with cloister policy --hospital-tpm-key.',
-    );
+    throw failureFor('policy-refused', 'policyWithoutHospitals');
   if (isSimulated || approvesSoftware(accepted)) return;
-  throw new Failure(
-    'policy-refused',
-    'This attestation policy lists no approved software for the server, so every hospital would reject the server. See docs/explanations/attestation.md for what to list.',
-  );
+  throw failureFor('policy-refused', 'policyWithoutServer');
 }
 
 /** @throws Failure option-invalid if the terms that the other hospitals agreed to do not allow this hospital to be invited. */
 export function expectInvitable(terms: StudyTerms, hospital: string, validates = false): void {
   const { counts, mayAddHospitals } = terms;
   const hospitals = everyoneIn(terms);
-  if (validates && counts?.results === undefined)
-    throw new Failure(
-      'option-invalid',
-      'This study’s terms do not allow validating hospitals. To validate its result, create a separate study with cloister study --validate ADAPTER.',
-    );
+  if (validates && counts?.results === undefined) throw failureFor('option-invalid', 'validatorsNotAllowed');
   if (validates && terms.hospitals.includes(hospital) && counts?.given === undefined)
-    throw new Failure(
-      'option-invalid',
-      `${hospitalNameIn(terms, hospital)} provides training data for this study, so it cannot also be a validating hospital.`,
-    );
+    throw failureFor('option-invalid', 'trainerCannotValidate', { hospital: hospitalNameIn(terms, hospital) });
   if (hospitals.includes(hospital) || (mayAddHospitals === true && nameInStudySchema.safeParse(hospital).success))
     return;
-  throw new Failure(
-    'option-invalid',
-    mayAddHospitals === true
-      ? `${hospital} is not a valid hospital name. Use only lower-case letters, digits and hyphens, as in st-anna.`
-      : `${hospital} is not one of the study’s hospitals (${hospitals.map((id) => hospitalNameIn(terms, id)).join(', ')}), and the agreed terms do not allow adding hospitals. Create a new study to include it.`,
-  );
+  throw mayAddHospitals === true
+    ? failureFor('option-invalid', 'hospitalIdInvalid', { hospital })
+    : failureFor('option-invalid', 'hospitalNotInTerms', {
+        hospital,
+        hospitals: hospitals.map((id) => hospitalNameIn(terms, id)),
+      });
 }
 
 export function invitationOf(
@@ -176,7 +152,7 @@ export function invitationOf(
  * until it connects.
  */
 export function invitedValidators({ path }: Pick<OfficeFolder, 'path'>): Readonly<Record<string, string>> {
-  return orFail('study-invalid', `${validatorsFile} in ${path} is damaged. Delete it.`, () =>
+  return orFail('study-invalid', failureMessage('validatorsFileDamaged', { file: validatorsFile, path }), () =>
     z.record(z.string(), z.string()).parse(JSON.parse(readText(join(path, validatorsFile)) ?? '{}')),
   );
 }

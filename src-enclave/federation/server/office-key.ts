@@ -5,8 +5,9 @@ import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, orFail } from '../../common/base/failure.ts';
+import { orFail, type Failure } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { studyFiles } from '../../common/schemas/study/study.ts';
 import { byPassphrase, recoverySchema, unwrapped } from '../../security/storage/vault-key.ts';
 
@@ -18,7 +19,7 @@ export type OfficeKey = {
 
 const label = 'CLOISTER WRAPPED KEY';
 const wrappedBlock = new RegExp(`-----BEGIN ${label}-----([^-]*)-----END ${label}-----`);
-const damaged = `${studyFiles.officeKey} is missing from the study’s folder, or damaged. Restore the folder from a backup.`;
+const damaged = failureMessage('officeKeyDamaged', { file: studyFiles.officeKey });
 
 const keyFile = (folder: string): string => join(folder, studyFiles.officeKey);
 
@@ -34,11 +35,7 @@ export function readOfficeKey(folder: string): OfficeKey {
   });
 }
 
-export const officeLocked = (): Failure =>
-  new Failure(
-    'office-locked',
-    'The study office’s key has a passphrase. Save it in a file, and pass --office-passphrase-file FILE.',
-  );
+export const officeLocked = (): Failure => failureFor('office-locked', 'officeKeyLocked');
 
 /**
  * Returns the private key.
@@ -54,7 +51,7 @@ export async function unlockOfficeKey(folder: string, readings: readonly string[
     return recoverySchema.loose().parse(parseJsonBytes(Buffer.from(block, 'base64')));
   });
   const seed = await unwrapped(wrapped, readings);
-  if (seed === null) throw new Failure('passphrase-wrong', 'Incorrect passphrase for the study office’s key.');
+  if (seed === null) throw failureFor('passphrase-wrong', 'officePassphraseWrong');
   // An Ed25519 private key in JWK form is its public key with the seed as `d` (RFC 8037, section 2).
   const key = { ...publicKey.export({ format: 'jwk' }), d: seed.toString('base64url') };
   return createPrivateKey({ key, format: 'jwk' });

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Failure, hasCode, orFail } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
 import { parseStudySecret, readTerms } from '../../security/channel/invitation.ts';
 import { floatTensors, readSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
@@ -89,7 +90,7 @@ function isFolder(path: string): boolean {
 }
 
 function initialAdapterOf(path: string): NamedTensors {
-  return orFail('study-invalid', `Cannot read ${path}. Create the study again with cloister study.`, () =>
+  return orFail('study-invalid', sharedMessage('studyFileUnreadable', { path }), () =>
     floatTensors(readSafetensorsFile(path)),
   );
 }

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, orFail, whileDoing } from '../../common/base/failure.ts';
+import { Failure, orFail, whileDoing, type FailureMessage } from '../../common/base/failure.ts';
 import { fromStored } from '../../common/base/sealed-folders.ts';
 
 export const digestBytes = 32;
@@ -18,10 +18,10 @@ export const digestOfFloats = (values: Float32Array): Buffer => sha256(bytesOf(v
 
 export class FloatFiles {
   readonly #folder: string;
-  readonly #damaged: string;
+  readonly #damaged: string | FailureMessage;
 
   /** @param damaged The error message for a file that is missing or damaged. */
-  constructor(folder: string, damaged: string) {
+  constructor(folder: string, damaged: string | FailureMessage) {
     this.#folder = folder;
     this.#damaged = damaged;
   }

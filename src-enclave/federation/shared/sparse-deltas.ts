@@ -2,7 +2,7 @@
 // delta is replaced by a reference: a vector with its shape and the bytes of its SHA-256. The adapter's hash therefore still covers it.
 
 import { join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { elementCount, vectorOf, type NamedTensor, type NamedTensors } from '../../common/base/named-tensors.ts';
 import { digestBytes, digestOfFloats, FloatFiles } from './float-files.ts';
 
@@ -34,10 +34,7 @@ export class DeltaFiles {
 
   /** @param parent The state folder of the server or the client. */
   constructor(parent: string) {
-    this.#files = new FloatFiles(
-      join(parent, 'sparse-deltas'),
-      'A file in the folder sparse-deltas is missing or damaged. On a server, restore it from a backup. Elsewhere, delete that folder and run the command again.',
-    );
+    this.#files = new FloatFiles(join(parent, 'sparse-deltas'), sharedMessage('sparseDeltasDamaged'));
   }
 
   /** Stores an adapter's deltas, and returns it with references instead. @throws Failure disk-full, no-permission. */
@@ -84,10 +81,7 @@ export class DeltaFiles {
       if (isUntrained(reference) || this.#files.has(digest)) continue;
       const values = (await ask(index))?.get(name)?.values;
       if (values?.length !== elementCount(shapeIn(reference)) || !digestOfFloats(values).equals(digest))
-        throw new Failure(
-          'message-invalid',
-          'The server sent trained weights that do not match the hash of the adapter. Tell the server’s operator.',
-        );
+        throw sharedFailure('message-invalid', 'sentWeightsDiffer');
       await this.#files.store(values, digest);
     }
     return this.attach(adapter);

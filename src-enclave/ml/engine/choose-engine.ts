@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { isTfjsNodeRequested } from '../../common/base/tfjs-node.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { gpuProvidersOn } from '../../common/options/gpu-providers.ts';
 import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
@@ -82,10 +83,7 @@ export async function resolveComputing(
       ...(inferenceArithmetic && { inferenceArithmetic }),
     };
   if (arithmetic !== 'auto' && arithmetic !== 'float32')
-    throw new Failure(
-      'option-invalid',
-      `--arithmetic ${arithmetic} cannot be combined with the engine in use (${engine}). Omit --arithmetic.`,
-    );
+    throw failureFor('option-invalid', 'arithmeticUnsupported', { arithmetic, engine });
   return { engine, arithmetic: 'float32' };
 }
 
@@ -120,10 +118,7 @@ export async function chooseGpu(
 ): Promise<GpuProvider> {
   for (const kind of new Set([...(preferred ? [preferred] : []), ...gpuProvidersOn(process.platform)]))
     if ((await test(kind)).isRight) return kind;
-  throw new Failure(
-    'engine-failed',
-    'This computer has no supported GPU that passes the self-test. Run cloister doctor to see why, or omit --engine to use the CPU.',
-  );
+  throw failureFor('engine-failed', 'noGpu');
 }
 
 /**
@@ -139,9 +134,5 @@ export async function chooseEngine(test: typeof probe = probe): Promise<EngineKi
     error ??= result.error;
   }
   if (hasCode(error, 'ERR_DLOPEN_FAILED')) throw asFailure(error, 'loading the engine');
-  throw new Failure(
-    'engine-failed',
-    'No compute engine passes the self-test on this computer. Run cloister doctor, and reinstall Cloister with its optional packages.',
-    { cause: error },
-  );
+  throw failureFor('engine-failed', 'noEngine', {}, { cause: error });
 }

@@ -9,7 +9,7 @@ import { cudaProviderBytes, cudaVariables, hasNvidiaDriver, isCudaSetUp } from '
 import { gpuProviderSchema, gpuProvidersOn, type GpuProvider } from '../../common/options/gpu-providers.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 export { gpuProviderSchema, type GpuProvider };
 
@@ -35,7 +35,7 @@ export function wantedGpu(): GpuProvider | null {
   const providers = gpuProvidersOn(process.platform);
   const wanted = providers.find((provider) => provider === (named || 'cuda')) ?? null;
   if (wanted === null && named !== '' && named !== 'none')
-    throw new Failure('option-invalid', `On this system, CLOISTER_GPU must be ${providers.join(', ')} or none.`);
+    throw failureFor('option-invalid', 'gpuVariableInvalid', { providers: providers.join(', ') });
   return wanted;
 }
 

@@ -1,7 +1,7 @@
 // Computes gradients on one executor and everything else on another. A model can then be trained in int8, but calibrated and tested in the
 // arithmetic in which it will be used. The executor for gradients is opened on first use, because many runs never need it.
 
-import { Failure } from '../../common/base/failure.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import type { CompiledProgram, Executor, Program } from './executor.ts';
 
 export class MixedExecutor implements Executor {
@@ -20,7 +20,7 @@ export class MixedExecutor implements Executor {
 
   async compile(program: Program): Promise<CompiledProgram> {
     if (program.gradients.length === 0) return await this.#inference.compile(program);
-    if (this.#openTraining === null) throw new Failure('engine-failed', 'The engine has been closed.');
+    if (this.#openTraining === null) throw sharedFailure('engine-failed', 'engineDisposed');
     this.#training ??= this.#openTraining();
     return await this.#training.compile(program);
   }

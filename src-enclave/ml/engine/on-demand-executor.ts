@@ -1,7 +1,7 @@
 // Lets a process free an executor's weights while it has no work for it. The next program opens the executor again.
 
 import { collectGarbage } from '../../common/base/collect-garbage.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { CompiledProgram, Executor, Program } from './executor.ts';
 
 export class OnDemandExecutor implements Executor {
@@ -21,7 +21,7 @@ export class OnDemandExecutor implements Executor {
   }
 
   async compile(program: Program): Promise<CompiledProgram> {
-    if (this.#open === null) throw new Failure('engine-failed', 'The engine has been closed.');
+    if (this.#open === null) throw failureFor('engine-failed', 'engineDisposed');
     if (!this.#isOpen) this.#executor = this.#open();
     this.#isOpen = true;
     this.#programs++;

@@ -1,6 +1,6 @@
 // Lets a caller stop waiting for a promise when its signal is aborted.
 
-import { Failure } from '../../common/base/failure.ts';
+import { cancellation } from '../../common/base/failure.ts';
 
 /**
  * Returns the result of `work` unless the signal aborts first. The work itself is not stopped.
@@ -10,7 +10,7 @@ export async function unlessCancelled<Result>(work: Promise<Result>, signal?: Ab
   if (!signal) return await work;
   let onAbort = (): void => {};
   const cancelled = new Promise<never>((_, reject) => {
-    onAbort = () => reject(new Failure('cancelled', 'Stopped on request.'));
+    onAbort = () => reject(cancellation());
     if (signal.aborted) onAbort();
     signal.addEventListener('abort', onAbort, { once: true });
   });

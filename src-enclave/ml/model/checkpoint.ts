@@ -8,6 +8,7 @@ import { basename, extname, join, resolve } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure, orFail } from '../../common/base/failure.ts';
 import { elementCount } from '../../common/base/named-tensors.ts';
+import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { isEncoder, type ModelConfig } from './config.ts';
 import { adaptableLinears } from './families/architectures.ts';
 import { expectedTensors } from './family-tensors.ts';
@@ -55,14 +56,13 @@ export type Checkpoint = {
  * @throws Failure model-missing, model-corrupt, model-unsupported.
  */
 export function openCheckpoint(path: string): Checkpoint {
-  if (!existsSync(path))
-    throw new Failure('model-missing', `There is no model at ${path}. Choose a model folder or a .gguf file.`);
+  if (!existsSync(path)) throw sharedFailure('model-missing', 'noModelAtPath', { path });
   const absolute = resolve(path);
   const distilled = distilledModelIn(absolute);
   if (distilled) return openDistilled(distilled);
   if (statSync(absolute).isDirectory()) return openFolder(absolute);
   if (extname(absolute).toLowerCase() === '.gguf') return openGgufCheckpoint(absolute);
-  throw new Failure('model-missing', `${basename(path)} is not a model. Choose a model folder or a .gguf file.`);
+  throw sharedFailure('model-missing', 'notAModel', { name: basename(path) });
 }
 
 /** Returns the model with every matrix as int8 rows. Matrices that are not already stored that way are quantised when read. */
@@ -124,10 +124,7 @@ function openGgufCheckpoint(path: string): Checkpoint {
 function expectSpecialTokens(tokenizer: TextTokenizer, config: ModelConfig, name: string): TextTokenizer {
   if (!isEncoder(config)) return tokenizer;
   if (tokenizer.encode('', { addSpecialTokens: true }).ids.length >= 2) return tokenizer;
-  throw new Failure(
-    'tokenizer-invalid',
-    `The tokenizer in ${name} adds no special tokens such as [CLS] and [SEP], so it does not belong to a ${config.modelType} model. Use the tokenizer that came with the model.`,
-  );
+  throw sharedFailure('tokenizer-invalid', 'tokenizerWithoutSpecials', { name, type: config.modelType });
 }
 
 function checked<T>(opened: WeightStore | GgufFile, make: () => T): T {
@@ -174,11 +171,12 @@ function expectFamilyTensors(weights: CanonicalStore, config: ModelConfig, model
       // If the tensor exists in an unsupported block format, reading it makes the store report that.
       expectReadableOrMissing(weights, name, modelName);
     } else if (found.shape.length !== shape.length || found.shape.some((size, i) => size !== shape[i])) {
-      throw new Failure(
-        'model-corrupt',
-        `The model ${modelName} is inconsistent: ${name} has the shape [${found.shape.join(', ')}], but the ` +
-          `configuration requires [${shape.join(', ')}]. Download or copy the complete model again.`,
-      );
+      throw sharedFailure('model-corrupt', 'modelInconsistent', {
+        model: modelName,
+        tensor: name,
+        found: found.shape.join(', '),
+        required: shape.join(', '),
+      });
     }
   }
 }
@@ -189,33 +187,20 @@ function expectReadableOrMissing(weights: CanonicalStore, name: string, modelNam
   } catch (error) {
     if (error instanceof Failure && error.code === 'model-unsupported') throw error;
   }
-  throw new Failure(
-    'model-corrupt',
-    `The model ${modelName} lacks the tensor ${name}. Download or copy the complete model again.`,
-  );
+  throw sharedFailure('model-corrupt', 'modelLacksTensor', { model: modelName, tensor: name });
 }
 
 function readConfig(folder: string): ModelConfig {
   const path = join(folder, 'config.json');
   const shownName = `${basename(folder)}/config.json`;
-  if (!existsSync(path))
-    throw new Failure(
-      'model-missing',
-      `${basename(folder)} has no config.json, so it is not a model. Choose a folder with config.json, ` +
-        'model.safetensors and tokenizer.json.',
-    );
+  if (!existsSync(path)) throw sharedFailure('model-missing', 'modelWithoutConfig', { folder: basename(folder) });
   if (statSync(path).size > MAX_CONFIG_BYTES)
-    throw new Failure(
-      'model-corrupt',
-      `${shownName} is too large for a configuration file. Download or copy the model again.`,
-    );
+    throw sharedFailure('model-corrupt', 'configTooLarge', { name: shownName });
   return parseModelConfig(parseJson(readFileSync(path, 'utf8'), shownName), shownName);
 }
 
 function parseJson(text: string, shownName: string): unknown {
-  return orFail('model-corrupt', `${shownName} is not valid JSON. Download or copy the model again.`, () =>
-    JSON.parse(text),
-  );
+  return orFail('model-corrupt', sharedMessage('configNotJson', { name: shownName }), () => JSON.parse(text));
 }
 
 function mostUsedFormat(weights: WeightStore): string {

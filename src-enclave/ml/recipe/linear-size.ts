@@ -1,6 +1,6 @@
 // Derives the message size of a federation's linear stage from its model and its number of labels.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { isForManyLabels, maxLinearBytes, type Revised } from '../../common/wire/linear-sums.ts';
 import { maxSumBytes } from '../training/linear/fit-vocabulary.ts';
 import { maxSparseSumBytes } from '../training/linear/many-labels/sizes.ts';
@@ -9,8 +9,5 @@ import { maxSparseSumBytes } from '../training/linear/many-labels/sizes.ts';
 export function linearSumBytes(shape: Parameters<typeof maxSumBytes>[0], recipe: Revised): number {
   const bytes = isForManyLabels(recipe) ? maxSparseSumBytes(shape) : maxSumBytes(shape);
   if (bytes <= maxLinearBytes) return bytes;
-  throw new Failure(
-    'option-invalid',
-    `With this model, the head for ${shape.outputs} labels is too large to send in the linear stage. Choose a smaller model or fewer labels.`,
-  );
+  throw failureFor('option-invalid', 'linearHeadTooLarge', { labels: shape.outputs });
 }

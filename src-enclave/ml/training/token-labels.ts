@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Executor } from '../engine/executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
@@ -44,10 +44,7 @@ export function tokenLabels(checkpoint: Checkpoint): readonly string[] {
     count < 2 ||
     !/ForTokenClassification/.test(JSON.stringify(json))
   )
-    throw new Failure(
-      'model-unsupported',
-      `${checkpoint.name} is not a token classification model. Choose a model such as dslim/bert-base-NER.`,
-    );
+    throw failureFor('model-unsupported', 'notTokenClassifier', { name: checkpoint.name });
   return Array.from({ length: count }, (_, id) => config.data.id2label[String(id)] ?? 'O');
 }
 

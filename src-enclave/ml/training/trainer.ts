@@ -3,9 +3,10 @@
 
 import { addProximalGradient } from '../aggregation/fedprox.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { cancellation, Failure } from '../../common/base/failure.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { createRandom } from '../../common/base/random.ts';
+import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
 import { initAdamW, updateAdamW, type AdamWSegment, type AdamWState } from './optimizer/adamw.ts';
 import { chunk, planEpoch } from './batching/batches.ts';
@@ -83,9 +84,7 @@ export class Diverged extends Failure {
   constructor(step: number) {
     super(
       'engine-failed',
-      step === 1
-        ? "The model's output is NaN or infinite before any training, so its weights are damaged. Download or copy the model again."
-        : `Training diverged at step ${step}: the loss is NaN or infinite. Lower the learning rate and start again.`,
+      step === 1 ? sharedMessage('outputNotFinite') : sharedMessage('diverged', { step: String(step) }),
     );
     this.step = step;
   }
@@ -122,8 +121,7 @@ export class Trainer {
     options: TrainerOptions,
     start: { readonly initial: Float32Array } | { readonly snapshot: TrainerSnapshot; readonly inPlace?: true },
   ) {
-    if (texts.length === 0)
-      throw new Failure('data-empty', 'There is nothing to train on. Check the data file and its split.');
+    if (texts.length === 0) throw sharedFailure('data-empty', 'nothingToTrain');
     this.#session = session;
     this.#texts = texts;
     this.#options = options;
@@ -250,7 +248,7 @@ export class Trainer {
       return expectDefined(batches[step % perEpoch], 'batch').map((index) => expectDefined(this.#texts[index], 'text'));
     };
     for (let step = this.#adam.step; step < steps; step++) {
-      if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
+      if (signal?.aborted) throw cancellation();
       const globalStep = Math.round(firstEpoch * perEpoch) + step;
       const { loss, tokens } = this.#dpSgd
         ? await this.#dpSgdBatch(this.#dpSgd, globalStep, signal)

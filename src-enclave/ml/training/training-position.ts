@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { decodeStoredFrame, encodeStoredFrame } from '../../common/wire/tensor-frame.ts';
 import type { TrainerSnapshot } from './trainer.ts';
 import { safeguardFields, type SafeguardState } from './safeguards.ts';
@@ -53,10 +53,6 @@ export function readTrainingPosition(bytes: Uint8Array): TrainingPosition {
     const safeguards = { watch, earlyStopping, best: tensors?.get('best')?.values ?? null };
     return { ...round, safeguards, snapshot: { step, lossSum, parameters, firstMoment, secondMoment } };
   } catch (error) {
-    throw new Failure(
-      'run-invalid',
-      'This version of Cloister cannot read the training journal. Start again in a new folder.',
-      { cause: error },
-    );
+    throw sharedFailure('run-invalid', 'trainingJournalUnreadable', {}, { cause: error });
   }
 }

@@ -3,7 +3,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { nameFailure } from '../../common/i18n/name-failure.ts';
 import { slugOf } from '../../common/schemas/datasets/record-ids.ts';
 import { samples } from '../../common/schemas/datasets/samples.ts';
 import { type StudyChoices, resolveStudyRecipe } from '../../workflows/studies/create-study.ts';
@@ -26,13 +27,7 @@ import { meaningsOf } from '../../workflows/runs/label-descriptions.ts';
 import { likeRun, withNumbersOf, type EarlierRun, type LikeRun } from '../../workflows/studies/like-run.ts';
 import { readRunPlan } from '../../workflows/runs/folder/run-folder.ts';
 import { chosenOptions } from '../../workflows/runs/plan/chosen-options.ts';
-import {
-  describeNameProblem,
-  identifierOf,
-  nameProblem,
-  namesInTerms,
-  tidyName,
-} from '../../common/schemas/study/real-names.ts';
+import { identifierOf, nameProblem, namesInTerms, tidyName } from '../../common/schemas/study/real-names.ts';
 import { readForm, type FormChoice } from '../../data/forms/read-form.ts';
 import { isLinearExtractor } from '../../common/schemas/tasks/fields/options.ts';
 import { hasTwoClasses, hasFields } from '../../common/schemas/tasks/index.ts';
@@ -69,10 +64,7 @@ function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number):
   };
   const least = minimum ?? defaultMinimum(hospitals, protections);
   if (least > 1 || hospitals === 1 || simulated) return least;
-  throw new Failure(
-    'option-invalid',
-    '--minimum 1 is allowed only in simulated studies. A round with one hospital would send that hospital’s own update to all others, and text can be reconstructed from an update. Use 2 or more.',
-  );
+  throw failureFor('option-invalid', 'minimumOfOne');
 }
 
 /**
@@ -130,11 +122,7 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
 
 /** Reads the run that `--like` names. @throws Failure run-missing, run-invalid. */
 export async function earlierRun(folder: string, context: Machine): Promise<EarlierRun> {
-  if (!existsSync(join(folder, 'plan.json')))
-    throw new Failure(
-      'run-missing',
-      `No run found in ${folder}. --like must be a folder created by cloister simulate or train.`,
-    );
+  if (!existsSync(join(folder, 'plan.json'))) throw failureFor('run-missing', 'likeRunMissing', { folder });
   const plan = await readRunPlan(folder);
   const given = (plan.command === 'simulate' ? parseSimulateOptions : parseTrainOptions)({ resume: folder }, context);
   return { plan, options: (await chosenOptions(given)).options };
@@ -147,7 +135,7 @@ function hospitalsOf(chosen: Chosen): Pick<StudyChoices, 'hospitals' | 'names' |
   );
   const all = [...training, ...validating];
   const problem = nameProblem(all);
-  if (problem !== null) throw new Failure('option-invalid', `${describeNameProblem(problem)}.`);
+  if (problem !== null) throw nameFailure(problem);
   const validators = chosen.validators === null ? null : validating.map((name) => identifierOf(name)).join(',');
   return {
     hospitals: training.map((name) => identifierOf(name)),
@@ -164,13 +152,9 @@ function expectedOf({ expectedRows: rows, expectedTokens: tokens }: Chosen): Pic
 /** @throws Failure option-invalid if the study fits no shared threshold. */
 function withTargetSensitivity(recipe: Recipe, { targetSensitivity, validate }: Chosen): Recipe {
   if (targetSensitivity === null) return recipe;
-  if (!hasTwoClasses(recipe))
-    throw new Failure('option-invalid', '--target-sensitivity needs a classifier with two labels.');
+  if (!hasTwoClasses(recipe)) throw failureFor('option-invalid', 'sensitivityNeedsTwoLabels');
   if (!recipe.federation?.linear || validate !== null)
-    throw new Failure(
-      'option-invalid',
-      '--target-sensitivity needs a linear stage, which fits the shared threshold. A study has none with --from, --validate, a learning rate that you set, or robust aggregation.',
-    );
+    throw failureFor('option-invalid', 'sensitivityNeedsLinearStage');
   return { ...recipe, targetSensitivity };
 }
 

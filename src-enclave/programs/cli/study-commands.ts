@@ -44,7 +44,8 @@ import { likeSentence } from '../../common/schemas/study/like-topics.ts';
 import { renderMessage } from '../../common/i18n/sentence.ts';
 import { localDate } from '../../reports/local-time.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
-import { describeNameProblem, identifierOf, nameProblem, tidyName } from '../../common/schemas/study/real-names.ts';
+import { nameFailure } from '../../common/i18n/name-failure.ts';
+import { identifierOf, nameProblem, tidyName } from '../../common/schemas/study/real-names.ts';
 import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { formatCount } from '../../reports/format.ts';
 import { shellWord } from './run-to-end.ts';
@@ -199,7 +200,7 @@ export function invitedHospital(terms: StudyTerms, typed: string): string {
   const known = everyoneIn(terms).find((id) => name === id || name === hospitalNameIn(terms, id));
   if (known !== undefined) return known;
   const problem = nameProblem([...everyoneIn(terms).map((id) => hospitalNameIn(terms, id)), name]);
-  if (problem !== null) throw new Failure('option-invalid', `${describeNameProblem(problem)}.`);
+  if (problem !== null) throw nameFailure(problem);
   return identifierOf(name);
 }
 

@@ -6,7 +6,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import type { Accelerators } from '../../workflows/host/accelerator-host.ts';
@@ -83,7 +83,7 @@ export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, i
         const asked = awaited.get(request);
         awaited.delete(request);
         if (problem === null) asked?.resolve(addresses);
-        else asked?.reject(new Failure('accelerator-failed', problem));
+        else asked?.reject(failureFor('accelerator-failed', 'acceleratorProblem', { problem }));
       },
     },
   };

@@ -30,6 +30,7 @@ import { withRunLogging, openActivity, withActivity } from './activity.ts';
 import { createDataService } from './data/data-service.ts';
 import { testRunHandlers } from './data/test-runs.ts';
 import type { EnclavePort } from '../../common/base/enclave-port.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import { enclaveHandlers, refusingDispatch } from './handlers.ts';
 import { createModelService } from './models/model-service.ts';
 import { adapterOfStudy } from './models/office-adapter.ts';
@@ -66,9 +67,6 @@ type EnclaveOptions = {
 
 /** How long to wait for an exiting process to release the data folder. */
 const lockTimeoutMs = 3000;
-
-const inUse =
-  'Another instance of Cloister is using this data folder. Close that instance, or start Cloister with a different data folder.';
 
 /** Resolves once the enclave is ready. Calls that arrive earlier wait until then. */
 export async function startEnclave(options: EnclaveOptions): Promise<void> {
@@ -109,7 +107,7 @@ async function openEnclave(
   let lock: FolderLock;
   try {
     await mkdir(dataRoot, { recursive: true, mode: 0o700 });
-    lock = await takeFolder(dataRoot, inUse, lockTimeoutMs);
+    lock = await takeFolder(dataRoot, failureMessage('dataFolderInUse'), lockTimeoutMs);
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     return { dispatch: refusingDispatch(error, describe), end: async () => undefined };

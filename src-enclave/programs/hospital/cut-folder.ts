@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { writeFileAtomically, sealEarlierFile } from '../../common/base/atomic-file.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { readTextIfThere, readStored } from '../../common/base/read-if-exists.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, quantity } from '../../common/i18n/failure-messages.ts';
 import { maxStateParts } from '../../common/wire/split-messages.ts';
 import { describeBytes, expectRoom } from '../../common/base/disk-space.ts';
 import type { StatesProgress } from '../../common/schemas/results/run-events.ts';
@@ -114,10 +114,10 @@ export class CutFolder {
     const first = (await this.#files()).length;
     let doneBytes = plan.slice(0, first).reduce((sum, { texts }) => sum + bytesOfStates(texts, width, format), 0);
     if (plan.length > maxStateParts)
-      throw new Failure(
-        'data-invalid',
-        `The hidden states of these rows take ${describeBytes(totalBytes)}, but a split study accepts about ${describeBytes((totalBytes * maxStateParts) / plan.length)} from a hospital. Join with fewer rows.`,
-      );
+      throw failureFor('data-invalid', 'hiddenStatesTooLarge', {
+        size: quantity(describeBytes(totalBytes)),
+        limit: quantity(describeBytes((totalBytes * maxStateParts) / plan.length)),
+      });
     await expectRoom(this.#folder, totalBytes - doneBytes, 'Storing the hidden states');
     if (first < plan.length) yield { done: first, parts: plan.length, doneBytes, totalBytes };
     for (let index = first; index < plan.length; index++) {

@@ -4,8 +4,9 @@
 // (hospital-connection.ts).
 
 import { sha256OfJson } from '../../common/base/digest.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { stepsCharged } from '../../federation/participants/secure-fedsgd-participant.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
@@ -49,11 +50,7 @@ export type GateOptions = Discloser & {
   readonly log: (disclosures: readonly LoggedDisclosure[]) => Promise<void>;
 };
 
-const undeclared = (what: string): Failure =>
-  new Failure(
-    'contribution-refused',
-    `The approved terms do not allow this hospital to send ${what}, so the message was blocked. Tell the study office.`,
-  );
+const undeclared = (what: string): Failure => failureFor('contribution-refused', 'disclosureBlocked', { what });
 
 /**
  * What each disclosure depends on besides the hospital's rows. The server can ask for those that depend on `nothing` as often as it likes

@@ -1,7 +1,7 @@
 // Forwards engine requests to the parent process. Virtual hospitals use this in a simulation, where the parent has an engine and already
 // knows all the rows.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { EngineRequest } from '../../ml/engine/remote/messages.ts';
 import type { FromEnclave, ToEnclave } from '../../common/schemas/study/hospital-events.ts';
 
@@ -21,7 +21,7 @@ export class EnginePort {
     const waiting = this.#waiting.get(message.call);
     this.#waiting.delete(message.call);
     if (message.kind === 'engine-answered') waiting?.resolve(message.answer);
-    else waiting?.reject(new Failure('engine-failed', message.message));
+    else waiting?.reject(failureFor('engine-failed', 'engineReported', { reason: message.message }));
   }
 
   readonly ask = async (request: EngineRequest): Promise<unknown> =>

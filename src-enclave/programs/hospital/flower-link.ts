@@ -6,7 +6,7 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject 
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Conversation } from '../../federation/participants/participant.ts';
@@ -114,9 +114,7 @@ export class FlowerLink {
     } catch (error) {
       if (!(error instanceof FleetRefusal)) throw error;
       // The SuperLink has lost its state or is shutting down. Reporting a network failure makes the node reconnect and enrol again.
-      throw new Failure('server-unreachable', `The SuperLink rejected this hospital’s node: ${error.message}`, {
-        cause: error,
-      });
+      throw failureFor('server-unreachable', 'flowerNodeRejected', { reason: error.message }, { cause: error });
     } finally {
       transport.close();
       await node.close();

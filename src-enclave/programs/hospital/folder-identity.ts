@@ -4,9 +4,10 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject 
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, orFail } from '../../common/base/failure.ts';
+import { orFail } from '../../common/base/failure.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 
 /** A sealed folder has this schema, so that the releases which cannot read it refuse it. */
 export const sealedSchema = 2;
@@ -32,15 +33,8 @@ export async function readFolderRecord(path: string): Promise<FolderRecord | nul
   if (text === null) return null;
   const json = jsonOrNull(text);
   if (z.object({ schema: z.number().gt(sealedSchema) }).safeParse(json).success)
-    throw new Failure(
-      'state-newer',
-      'This folder was written by a newer version of Cloister. Use that version, or a new folder.',
-    );
-  return orFail(
-    'run-invalid',
-    'study.json in this folder is damaged. Restore it from a backup, or use a new folder.',
-    () => recordSchema.parse(json),
-  );
+    throw failureFor('state-newer', 'studyFolderNewer');
+  return orFail('run-invalid', failureMessage('studyIdentityDamaged'), () => recordSchema.parse(json));
 }
 
 export const isSealedStudy = async (path: string): Promise<boolean> =>
@@ -53,15 +47,9 @@ export async function writeFolderRecord(path: string, record: FolderRecord): Pro
 /** @throws Failure not-approved if the folder was begun with another invitation. */
 export function expectSameStudy(known: FolderRecord, invited: FolderRecord): void {
   if (known.termsHash !== invited.termsHash || known.hospital !== invited.hospital)
-    throw new Failure(
-      'not-approved',
-      'This folder belongs to another study, or the terms have changed since this hospital approved them. Use a new folder for the new terms.',
-    );
+    throw failureFor('not-approved', 'folderOfOtherTerms');
   if (known.officeKey !== undefined && known.officeKey !== invited.officeKey)
-    throw new Failure(
-      'not-approved',
-      'This invitation is signed with a different key from the one that this hospital joined with. Phone the study office to confirm that the new key is theirs. If it is, use a new folder.',
-    );
+    throw failureFor('not-approved', 'officeKeyChanged');
 }
 
 export type DeviceKey = { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
@@ -75,12 +63,8 @@ export async function privateKeyIn(path: string, kind: 'device' | 'member'): Pro
     await writeFileAtomically(file, pair.privateKey.export({ type: 'pkcs8', format: 'pem' }), 0o600);
     return pair;
   }
-  return orFail(
-    'run-invalid',
-    `The ${kind} key in this folder is damaged. Restore it from a backup, or ask the study office to free this hospital’s place in the study.`,
-    () => {
-      const privateKey = createPrivateKey(text);
-      return { privateKey, publicKey: createPublicKey(privateKey) };
-    },
-  );
+  return orFail('run-invalid', failureMessage('hospitalKeyDamaged', { kind }), () => {
+    const privateKey = createPrivateKey(text);
+    return { privateKey, publicKey: createPublicKey(privateKey) };
+  });
 }

@@ -9,6 +9,7 @@ import type { Clock } from '../../common/base/clock.ts';
 import { Failure, isAbort } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../../security/channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../security/channel/device-evidence.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
@@ -142,7 +143,7 @@ const isPolicyFailure = (error: unknown): boolean =>
 function asRefusal(error: unknown): unknown {
   if (!(error instanceof ChannelError)) return error;
   const code = error.code.startsWith('pad-') ? 'pad-unusable' : 'channel-refused';
-  return new Failure(code, `${error.message} (${error.code})`, { cause: error });
+  return failureFor(code, 'channelFailed', { reason: error.message, code: error.code }, { cause: error });
 }
 
 export class HospitalConnection<Event, Result = NamedTensors> {
@@ -317,9 +318,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       if (error instanceof ChannelError && error.code === 'version-talked-down') this.#suite = 2;
       if (this.#suite === 1 || !(error instanceof Failure && error.code === 'channel-refused')) throw error;
       this.#suite = 1;
-      throw new Failure(error.code, 'The server uses an older protocol version. Reconnecting with that version.', {
-        cause: error,
-      });
+      throw failureFor(error.code, 'serverProtocolOlder', {}, { cause: error });
     }
   }
 

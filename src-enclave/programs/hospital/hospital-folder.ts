@@ -33,6 +33,7 @@ import { type HospitalEvent, type TimedEvent } from '../../common/schemas/study/
 import { eventsOfFolder, studyEventsFile } from '../../security/storage/study-events.ts';
 import { missingKey, sealFolder } from '../../common/base/sealed-folders.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import { isPlainInStudy } from '../../security/storage/plain-files.ts';
 import {
   expectSameStudy,
@@ -147,11 +148,7 @@ export class HospitalFolder {
     try {
       await mkdir(path, { recursive: true, mode: 0o700 });
       // A process that was just killed may take a moment to be gone.
-      lock = await takeFolder(
-        path,
-        'Another program is already using this folder to take part in the study. Close that program first.',
-        15_000,
-      );
+      lock = await takeFolder(path, failureMessage('hospitalFolderInUse'), 15_000);
       const approvedAt = now.toISOString();
       const fresh: FolderRecord = { schema: 1, termsHash, hospital, officeKey, approvedAt, policyVersion: 0 };
       const known = await readFolderRecord(path);

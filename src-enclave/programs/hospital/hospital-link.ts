@@ -3,7 +3,7 @@
 
 import { systemClock } from '../../common/base/clock.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { expectServerAllowed } from '../../security/channel/attestation-rule.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Owner } from '../../security/channel/pad-book.ts';
@@ -35,11 +35,7 @@ export function hospitalLink(
 ): Omit<HospitalConnectionOptions<never, never>, 'takePart' | 'gate' | 'connected'> & OverFlower {
   const { channel, waitsForPads } = invitation.terms;
   const isPadded = channel === 'pad';
-  if (isPadded && padFolder === null)
-    throw new Failure(
-      'pad-unusable',
-      'This study encrypts its traffic with one-time pads from a pad book. Open the invitation in the folder that the study office delivered, or pass the folder of this hospital’s pad book with --pad.',
-    );
+  if (isPadded && padFolder === null) throw failureFor('pad-unusable', 'padNotGiven');
   return {
     invitation: {
       ...invitation,

@@ -2,7 +2,7 @@
 // after the terms have been approved.
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { createExecutor, resolveComputing } from '../../ml/engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../ml/engine/executor.ts';
 import { RemoteExecutor, type AskLender } from '../../ml/engine/remote/remote-executor.ts';
@@ -104,10 +104,11 @@ async function rowsOf(
   }
   const dataset = await openData();
   if (dataset.task !== task)
-    throw new Failure(
-      'option-invalid',
-      `The dataset ${dataset.name} is for the task ${dataset.task}, but the study’s task is ${task}.`,
-    );
+    throw failureFor('option-invalid', 'datasetForOtherTask', {
+      name: dataset.name,
+      task: dataset.task,
+      studyTask: task,
+    });
   const labelled = withLabels(inForm(dataset, form), labels.length > 0 ? labels : undefined, labelOf);
   return { ...(patientLevel ? joinPatientExamples(labelled) : labelled), rowsKey: dataset.rowsKey };
 }
@@ -170,10 +171,7 @@ export async function openStudyModel(
   const checkpoint = forQuestion(await openNamedModel(place.storeRoot, model.name, weights), recipe);
   try {
     if (checkpoint.sha256() !== model.sha256)
-      throw new Failure(
-        'model-corrupt',
-        `The model ${model.name} on this computer differs from the model in the study’s terms. Add the study’s model with cloister model add.`,
-      );
+      throw failureFor('model-corrupt', 'studyModelDiffers', { name: model.name });
     const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
     expectRoom(definition, recipe);
     const threads = engineThreads(place, checkpoint.config);
@@ -252,10 +250,7 @@ async function rowsFor(
   const dataset = await rowsOf(job, kept, recipe, data);
   await kept?.save();
   if (dataset.labels.join('\n') !== asked.join('\n'))
-    throw new Failure(
-      'label-unknown',
-      `The data’s labels do not match the study’s labels (${asked.join(', ')}). Check the label column.`,
-    );
+    throw failureFor('label-unknown', 'studyLabelsDiffer', { labels: asked.join(', ') });
   const { examples: parts } = dataset;
   const all = [...parts.train, ...parts.validation, ...parts.test];
   const examples = job.validates ? { train: [], validation: [], test: all } : parts;
@@ -272,11 +267,10 @@ async function rowsFor(
     test: job.evaluatesShared ? examples.test : [],
   });
   const { texts: train, truncated } = encoded.train;
-  if (train.length === 0 && !job.validates)
-    throw new Failure('data-empty', 'The training set is empty. Check the data file and its split.');
+  if (train.length === 0 && !job.validates) throw failureFor('data-empty', 'trainingSetEmpty');
   const inputsSha256 = await textsSha256(train);
   if (job.data.inputsSha256 !== undefined && job.data.inputsSha256 !== inputsSha256)
-    throw new Failure('run-invalid', 'The data file has changed since this run began. Start a new run.');
+    throw failureFor('run-invalid', 'studyDataChanged');
   // A virtual hospital uses its run's engine, and the run has already checked the memory.
   const isOwnEngine = job.lender === undefined && !job.validates;
   const ownStage = recipe.form ? undefined : summedStageOf(terms);

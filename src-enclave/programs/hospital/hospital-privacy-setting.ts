@@ -4,8 +4,9 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, orFail } from '../../common/base/failure.ts';
+import { orFail } from '../../common/base/failure.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
+import { failureFor, failureMessage, phrase } from '../../common/i18n/failure-messages.ts';
 import { hasNoiseKey } from '../../security/privacy/noise-key.ts';
 import { reportedLoss, wantedPrivacySchema, type WantedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
@@ -17,8 +18,6 @@ type PrivacySettings = {
   readonly given: WantedPrivacy | undefined;
   readonly ofTerms: WantedPrivacy | undefined;
 };
-
-const refusal = (message: string): Failure => new Failure('option-invalid', message);
 
 /**
  * Returns the hospital's own privacy setting, or null if it has none. If none is given now, the stored one applies.
@@ -33,7 +32,7 @@ export async function ownPrivacyIn(
   const kept =
     text === null
       ? undefined
-      : orFail('run-invalid', `${fileName} in this folder is damaged. Restore it from a backup.`, () =>
+      : orFail('run-invalid', failureMessage('studyFileDamaged', { file: fileName }), () =>
           wantedPrivacySchema.nullable().parse(JSON.parse(text)),
         );
   if (kept !== undefined && (given === undefined || isDeepStrictEqual(given, kept))) return kept;
@@ -44,17 +43,14 @@ export async function ownPrivacyIn(
       ({ event }) => event.kind === 'contributed' && reportedLoss(event.loss) === null,
     );
   const hadNoise = kept === undefined && (hasNoiseKey(folder.path) || (await hasHiddenLoss()));
-  if (hadNoise && given === undefined && ofTerms === undefined)
-    throw refusal(
-      'This hospital started the study with its own differential privacy setting. Pass the same --epsilon again.',
-    );
+  if (hadNoise && given === undefined && ofTerms === undefined) throw failureFor('option-invalid', 'ownPrivacyNeeded');
   const hasBegun = async (): Promise<boolean> =>
     (await folder.earlierEvents()).some(({ event }) => event.kind === 'step');
   if (given !== undefined && !hadNoise && (await hasBegun())) {
-    const before = (kept ?? ofTerms)?.epsilon;
-    throw refusal(
-      `This hospital started the study ${before === undefined ? 'without differential privacy' : `with ε = ${before}`}, and a new ε would not apply to the updates that were already sent. Remove --epsilon to continue as before.`,
-    );
+    const epsilon = (kept ?? ofTerms)?.epsilon;
+    const before =
+      epsilon === undefined ? phrase('withoutPrivacy') : phrase('withEpsilon', { epsilon: String(epsilon) });
+    throw failureFor('option-invalid', 'ownPrivacyTooLate', { before });
   }
   await writeFileAtomically(file, `${JSON.stringify(given ?? null)}\n`, 0o600);
   return given ?? null;

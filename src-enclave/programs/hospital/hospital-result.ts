@@ -6,8 +6,9 @@ import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, whileDoing } from '../../common/base/failure.ts';
+import { whileDoing, type Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import { unpackFiles } from '../../federation/counts/model-files.ts';
@@ -110,11 +111,7 @@ export class HospitalResult {
     const { model } = this.#opened;
     const { recipe } = this.#opened.invitation.terms;
     const published = unpackModel(tensors, wordColumns(recipe));
-    if (linearForm(recipe) && published.words === null)
-      throw new Failure(
-        'adapter-invalid',
-        'The study ended without a model, because a hospital dropped out or changed its data while the extractor was being fitted. Ask the study office for a new study.',
-      );
+    if (linearForm(recipe) && published.words === null) throw failureFor('adapter-invalid', 'studyEndedWithoutModel');
     const adapters = [published.adapter, new Map([...published.adapter, ...(published.linear?.adapter ?? [])])];
     if (!adapters.every((one) => hasShapes(one, adapterShapes(model))) || !hasOnlyFiniteValues(tensors))
       throw adapterMismatch();
@@ -305,8 +302,4 @@ export class HospitalResult {
   }
 }
 
-const adapterMismatch = (): Failure =>
-  new Failure(
-    'adapter-mismatch',
-    'The adapter that the server sent differs from the adapter in the study’s terms. Tell the study office.',
-  );
+const adapterMismatch = (): Failure => failureFor('adapter-mismatch', 'sentAdapterDiffers');

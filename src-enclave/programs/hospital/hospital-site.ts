@@ -1,7 +1,7 @@
 // Derives how a hospital trains in a study from the terms. It uses differential privacy if the terms or the hospital itself ask for it.
 
 import { isDeepStrictEqual } from 'node:util';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { noiseKeyIn } from '../../security/privacy/noise-key.ts';
 import { planNoise } from '../../security/privacy/plan-noise.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
@@ -37,20 +37,11 @@ export function effectivePrivacy(terms: StudyTerms, { privacy }: Pick<HospitalJo
   const { mode, aggregation, privacy: required } = decodeTerms(terms);
   const wanted = strictest(required, privacy);
   if (mode === 'split' && !isDeepStrictEqual(wanted, required ?? null))
-    throw new Failure(
-      'option-invalid',
-      'In split training, the server applies differential privacy as set in the terms, so a hospital cannot choose a stricter ε. Ask the study office for different terms, or remove --epsilon.',
-    );
+    throw failureFor('option-invalid', 'ownPrivacyInSplit');
   if (mode === 'steps' && !isDeepStrictEqual(wanted, required ?? null))
-    throw new Failure(
-      'option-invalid',
-      'In synchronous training, all hospitals share one differential privacy setting. This study’s terms have a weaker setting than you requested, or none. Ask the study office for a study with this --epsilon, or remove --epsilon.',
-    );
+    throw failureFor('option-invalid', 'ownPrivacyInSteps');
   if (wanted !== null && aggregation !== 'fedavg' && aggregation.adjustsLosses === true && privacy !== undefined)
-    throw new Failure(
-      'option-invalid',
-      'In this study, hospitals report how many rows have each label, and differential privacy does not cover these counts. Ask the study office for a study without --aggregate adjusted, or remove --epsilon.',
-    );
+    throw failureFor('option-invalid', 'ownPrivacyWithLabelCounts');
   return wanted;
 }
 

@@ -3,7 +3,7 @@
 
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Transport } from '../../security/channel/transport.ts';
@@ -115,7 +115,7 @@ class KeyExchange {
           if (next instanceof Uint8Array) return next;
           const current = next.isOver ? secret : await this.#take(next);
           if (current === null || Buffer.compare(current, secret) !== 0)
-            throw new Failure('transport-closed', 'The members’ keys have changed, so this hospital reconnects.');
+            throw failureFor('transport-closed', 'memberKeysChanged');
         }
       },
       close: () => this.#transport.close(),
@@ -181,10 +181,10 @@ class KeyExchange {
     });
     if (state === 'asked' && job.waitsForCode) return false;
     if (state === 'asked')
-      throw new Failure(
-        'members-not-confirmed',
-        `${pinned === null ? 'The members’ code is not confirmed' : 'The members’ code differs from the one that you confirmed'}, so this hospital has stopped. If every other hospital reads you the code ${code}, run the command again and pass it to --members-code.`,
-      );
+      throw failureFor('members-not-confirmed', 'membersCodeNeeded', {
+        problem: phrase(pinned === null ? 'membersCodeUnconfirmed' : 'membersCodeDiffers'),
+        code,
+      });
     for (const [hospital, own] of byHospital) {
       const signers = own.map(({ signer }) => signer);
       this.#signers.set(hospital, signers);

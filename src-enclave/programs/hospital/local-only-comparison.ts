@@ -3,7 +3,7 @@
 
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { openJournal, type Journal } from '../../common/base/journal.ts';
 import { createExecutor, resolveComputing } from '../../ml/engine/choose-engine.ts';
 import { flatParameters } from '../../ml/engine/parameter-layout.ts';
@@ -165,27 +165,17 @@ export async function compareWithLocalOnly(
 ): Promise<void> {
   await whileOpen(asked, keepers, {
     expect: async ({ terms, validates }, folder) => {
-      if (validates)
-        throw new Failure(
-          'option-invalid',
-          'This hospital only validates the model, so it has no local-only model to compare.',
-        );
-      if (decodeTerms(terms).keepsModel)
-        throw new Failure(
-          'option-invalid',
-          'The model of this study stays on the server, so it cannot be compared with a local-only model.',
-        );
+      if (validates) throw failureFor('option-invalid', 'validatorHasNoLocalModel');
+      if (decodeTerms(terms).keepsModel) throw failureFor('option-invalid', 'keptModelNotComparable');
       const isOver = (await folder.earlierEvents()).some(({ event }) => event.kind === 'finished');
-      if (!isOver)
-        throw new Failure('option-invalid', 'The study has not ended yet. Compare the models after it ends.');
+      if (!isOver) throw failureFor('option-invalid', 'compareAfterEnd');
     },
     work: async (opened) => {
       const { invitation, folder, job } = opened;
       const { terms } = invitation;
       const independent = withoutLeakedRows(opened.model);
       const model = independent.test.length > 0 ? independent : opened.model;
-      if (model.test.length === 0)
-        throw new Failure('data-empty', 'This hospital has no test set, so the models cannot be compared.');
+      if (model.test.length === 0) throw failureFor('data-empty', 'compareWithoutTestSet');
       const { privacy } = decodeTerms(terms);
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
       const alone = await evaluateLocalOnly({ ...opened, model }, { emit, signal });

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { orFail } from '../../common/base/failure.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import { membersCodeSchema } from '../../common/schemas/study/members.ts';
 import { memberKeySchema } from '../../common/wire/key-messages.ts';
 
@@ -22,7 +23,7 @@ export type MemberList = z.infer<typeof listSchema>;
 export async function readMemberList(folder: string): Promise<MemberList> {
   const text = await readTextIfThere(join(folder, file));
   if (text === null) return { schema: 1, keys: [], confirmed: null };
-  const damaged = `${file} in this study’s folder is damaged. Restore it from a backup.`;
+  const damaged = failureMessage('memberListDamaged', { file });
   return orFail('run-invalid', damaged, () => listSchema.parse(JSON.parse(text)));
 }
 

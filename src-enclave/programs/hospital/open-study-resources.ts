@@ -2,7 +2,7 @@
 // again afterwards. An invitation whose terms were not approved is refused.
 
 import { join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { readInvitation } from '../../security/channel/invitation.ts';
 import { expectPrimitives } from '../../security/channel/self-test.ts';
 import type { AskLender } from '../../ml/engine/remote/remote-executor.ts';
@@ -96,11 +96,7 @@ export async function whileOpen<Result>(
   const checked = readInvitation(Buffer.from(job.invitation, 'utf8'), job.officeKey);
   const { invitation, termsHash: hash } = checked;
   const { terms } = invitation;
-  if (job.approved !== hash)
-    throw new Failure(
-      'not-approved',
-      `This hospital has not approved the study’s terms. Read the terms and approve their hash: ${hash}. No data was read or sent.`,
-    );
+  if (job.approved !== hash) throw failureFor('not-approved', 'termsNotApproved', { hash });
   expectRegistered(terms, job.data.dataset);
   const key = await data.folderKey();
   if (key === null && job.data.dataset !== null) throw missingKey(job.folder, false);

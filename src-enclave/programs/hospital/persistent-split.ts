@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { whileDoing, orFail } from '../../common/base/failure.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import type { Parts } from '../../data/rows/split.ts';
 import type { RowDivider, RowTexts } from '../../data/rows/task-data.ts';
 
@@ -29,10 +30,8 @@ const parts: readonly Part[] = ['train', 'validation', 'test'];
 async function readKept(path: string): Promise<Kept | null> {
   const bytes = await whileDoing(`reading ${path}`, readIfThere(path), 'join again');
   if (bytes === null) return null;
-  return orFail(
-    'run-invalid',
-    `${fileName} in this folder is damaged. The file records which rows are in the training, validation and test sets. Restore it from a backup, or use a new folder.`,
-    () => fileSchema.parse(JSON.parse(bytes.toString('utf8'))),
+  return orFail('run-invalid', failureMessage('splitRecordDamaged', { file: fileName }), () =>
+    fileSchema.parse(JSON.parse(bytes.toString('utf8'))),
   );
 }
 

@@ -2,7 +2,7 @@
 // enclave continues from their hidden states, and the response is assembled here. No dataset is read.
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { readInvitation } from '../../security/channel/invitation.ts';
 import { expectPrimitives } from '../../security/channel/self-test.ts';
 import type { Transport } from '../../security/channel/transport.ts';
@@ -84,10 +84,7 @@ export async function askServer(
 
 function expectKeptModel(terms: DecodedTerms): TermsIn<'split'> {
   if (terms.mode === 'split' && terms.keepsModel) return terms;
-  throw new Failure(
-    'option-invalid',
-    'The server of this study does not host a model, because the hospitals receive the adapter. Use your copy of the adapter with cloister generate or cloister evaluate.',
-  );
+  throw failureFor('option-invalid', 'serverHostsNoModel');
 }
 
 function asking(transport: Transport, tell: (answer: ServerAnswer) => void): Ask {
@@ -96,7 +93,7 @@ function asking(transport: Transport, tell: (answer: ServerAnswer) => void): Ask
     for (;;) {
       const answer = readSplitMessage(await transport.receive(signal));
       const { message } = answer;
-      if (message.kind === 'failed') throw new Failure('server-failed', message.reason);
+      if (message.kind === 'failed') throw failureFor('server-failed', 'serverReported', { reason: message.reason });
       if (message.kind === 'busy') tell(message);
       if (message.kind === 'predicted' || message.kind === 'next') return answer;
     }
@@ -132,13 +129,7 @@ async function* answersOf(
     return;
   }
   const isPair = hasPair(task);
-  if (isPair !== (pair !== null))
-    throw new Failure(
-      'option-invalid',
-      isPair
-        ? 'This model compares two texts. Pass the second text with --pair.'
-        : 'This model takes only one text. Remove --pair.',
-    );
+  if (isPair !== (pair !== null)) throw failureFor('option-invalid', isPair ? 'queryNeedsPair' : 'queryTakesOneText');
   const example = { row: 0, first: question, second: pair, label: 0, answer: null };
   const { texts, truncated } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
   if (truncated > 0) yield { kind: 'cut', tokens: recipe.maxTokens };

@@ -3,7 +3,8 @@
 
 import { Arrivals } from '../../common/base/message-queue.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure, type FailureCode } from '../../common/base/failure.ts';
+import type { Failure, FailureCode, Phrase } from '../../common/base/failure.ts';
+import { failureFor, failureWith, phrase } from '../../common/i18n/failure-messages.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import {
   noBytes,
@@ -22,68 +23,31 @@ type EnclaveEnd = {
 /**
  * The reasons that a server may give for closing the connection. They are not authenticated, so they only select which failure is reported.
  */
-const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
-  'policy-mismatch': [
-    'policy-refused',
-    'The server reports that its attestation policy differs from the policy in this invitation. Ask the study office for a new invitation.',
-  ],
-  'version-unsupported': [
-    'channel-refused',
-    'The server reports that it uses a different protocol version. Use the same version of Cloister on this computer and the server.',
-  ],
-  'invitation-expired': [
-    'invitation-expired',
-    'The server reports that the invitation expired before it was used. Ask the study office for a new invitation.',
-  ],
-  'enrolment-refused': [
-    'enrolment-refused',
-    'The server reports that another computer has already joined as this hospital, or that this invitation is not valid for the study. Contact the study office.',
-  ],
-  'machine-refused': [
-    'machine-refused',
-    'The server reports that this machine failed attestation. The machine must run the image named in the attestation policy, and must be enrolled by the study office.',
-  ],
-  'no-evidence': [
-    'machine-refused',
-    'This study admits only hospitals that pass attestation, and this machine sent no attestation evidence. Use the measured image, or ask the study office to free this hospital’s place.',
-  ],
-  'finished-invalid': [
-    'enrolment-refused',
-    'The server reports that this invitation’s secret is wrong. The server is running a different study, possibly with the same title. Ask the study office for a new invitation.',
-  ],
-  'folder-copied': [
-    'folder-copied',
-    'The server reports that another computer is connected with this hospital’s key, from a copy of the study folder such as a restored backup. Stop Cloister on one of the two computers.',
-  ],
-  'disk-full': [
-    'transport-closed',
-    'The server cannot save because its disk is full. Its operator can see the problem, and this hospital will wait until it is fixed.',
-  ],
-  'pad-unusable': [
-    'pad-unusable',
-    'The server reports that it has no usable pad book for this hospital. Contact the study office.',
-  ],
-  'pad-empty': ['pad-unusable', 'The server’s pad book is used up. Ask the study office for a new pad book.'],
-  'pad-missing': [
-    'pad-unusable',
-    'The server reports that it does not have its side of this pad book. Tell the study office.',
-  ],
-  'pad-damaged': [
-    'pad-unusable',
-    'The server reports that its side of the pad book is damaged, or does not match this one. Tell the study office, and resume when it has been replaced.',
-  ],
-  'pad-forged': [
-    'pad-unusable',
-    'The server reports that the two sides of the pad book differ, so one of them is damaged. Ask the study office for another pad book.',
-  ],
-  'pad-other-book': ['pad-unusable', 'The server has a different pad book. Use the two halves of the same pad book.'],
+const refusals: Readonly<Record<string, readonly [FailureCode, Phrase]>> = {
+  'policy-mismatch': ['policy-refused', phrase('serverPolicyDiffers')],
+  'version-unsupported': ['channel-refused', phrase('serverProtocolDiffers')],
+  'invitation-expired': ['invitation-expired', phrase('serverFindsExpired')],
+  'enrolment-refused': ['enrolment-refused', phrase('serverRefusesEnrolment')],
+  'machine-refused': ['machine-refused', phrase('serverRefusesMachine')],
+  'no-evidence': ['machine-refused', phrase('serverNeedsEvidence')],
+  'finished-invalid': ['enrolment-refused', phrase('serverOfOtherStudy')],
+  'folder-copied': ['folder-copied', phrase('serverFindsCopy')],
+  'disk-full': ['transport-closed', phrase('serverDiskFull')],
+  'pad-unusable': ['pad-unusable', phrase('padUnusableOnServer')],
+  'pad-empty': ['pad-unusable', phrase('padEmptyOnServer')],
+  'pad-missing': ['pad-unusable', phrase('padMissingOnServer')],
+  'pad-damaged': ['pad-unusable', phrase('padDamagedOnServer')],
+  'pad-forged': ['pad-unusable', phrase('padSidesDiffer')],
+  'pad-other-book': ['pad-unusable', phrase('padOtherOnServer')],
 };
 
 /** Converts the reason why a connection was closed to the failure that the hospital reports. A refusal has that reason as its cause. */
 export function failureOf(code: string, message: string): Failure {
   const refusal = Object.hasOwn(refusals, code) ? refusals[code] : undefined;
-  if (refusal !== undefined) return new Failure(...refusal, { cause: code });
-  return new Failure(networkFailureCodes.find((known) => known === code) ?? 'transport-closed', message);
+  if (refusal !== undefined) return failureWith(...refusal, { cause: code });
+  return failureFor(networkFailureCodes.find((known) => known === code) ?? 'transport-closed', 'connectionFailed', {
+    reason: message,
+  });
 }
 
 const networkFailureCodes: readonly FailureCode[] = ['server-unreachable', 'proxy-login', 'transport-closed'];
@@ -191,7 +155,7 @@ export class RelayPort {
   #close(id: number): void {
     if (!this.#links.has(id)) return;
     this.#end.post({ kind: 'close', link: id });
-    this.#ended(id, new Failure('transport-closed', 'The connection to the server was closed.'));
+    this.#ended(id, failureFor('transport-closed', 'connectionClosed'));
   }
 
   #ended(id: number, fault: Failure): void {

@@ -5,9 +5,10 @@ import { open, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { syncFolder } from '../../common/base/atomic-file.ts';
-import { Failure, whileDoing } from '../../common/base/failure.ts';
+import { whileDoing } from '../../common/base/failure.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { disclosureKinds } from '../../common/schemas/study/disclosures.ts';
 
 /** The stages of a round, in their order. The first three belong to round 1, and the test to the last round. */
@@ -60,11 +61,7 @@ export async function openResponseJournal(folder: string): Promise<ResponseJourn
   const text = (await readTextIfThere(file)) ?? '';
   const complete = text.slice(0, text.lastIndexOf('\n') + 1);
   const { data: earlier } = z.array(responseSchema).safeParse(complete.split('\n').slice(0, -1).map(jsonOrNull));
-  if (earlier === undefined)
-    throw new Failure(
-      'run-invalid',
-      `${file} is damaged, so this hospital cannot tell which requests it has responded to. Restore the file from a backup.`,
-    );
+  if (earlier === undefined) throw failureFor('run-invalid', 'responseJournalDamaged', { file });
   if (complete !== text) await truncate(file, Buffer.byteLength(complete));
   return {
     earlier,

@@ -1,7 +1,7 @@
 // Trains one round at a hospital, writing a checkpoint to the journal after every optimiser step. After a crash, training resumes from the
 // last checkpoint and gives a bit-identical result. A round that is already complete has no steps left, so its result is simply sent again.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import { flatParameters, type ParameterLayout } from '../../ml/engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
@@ -35,10 +35,7 @@ function wasAnswered(
 ): boolean {
   if (found === null || found.round < round || (found.round === round && found.snapshot.step < steps)) return false;
   if (found.round === round && found.base === base) return true;
-  throw new Failure(
-    'not-permitted',
-    `The server requested round ${round} a second time. No update was sent, because a second update would exceed the privacy budget (ε). Tell the study office, and join again when the study is past round ${found.round}.`,
-  );
+  throw failureFor('not-permitted', 'roundRequestedTwice', { round: String(round), latest: String(found.round) });
 }
 
 export function journalledRound<Event>(

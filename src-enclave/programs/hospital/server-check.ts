@@ -7,7 +7,8 @@ import { PolicyError, VerificationError, type PolicyCode } from '../../security/
 import { acceptPolicy, PolicyFileError } from '../../security/attestation/policy-file.ts';
 import type { Check, CheckId, VerifiedEvidence } from '../../security/attestation/proved.ts';
 import type { Clock } from '../../common/base/clock.ts';
-import { Failure, type FailureCode } from '../../common/base/failure.ts';
+import { Failure, type FailureCode, type FailureMessage, type Phrase } from '../../common/base/failure.ts';
+import { failureFor, failureMessage, phrase } from '../../common/i18n/failure-messages.ts';
 import { decodeEvidence } from '../../security/channel/evidence-message.ts';
 import { isSignedByServer } from '../../security/channel/server-identity.ts';
 import {
@@ -17,15 +18,11 @@ import {
   type StudyTerms,
 } from '../../common/schemas/study/study.ts';
 
-const minutes = (milliseconds: number): string => {
-  const count = Math.round(Math.abs(milliseconds) / 60_000);
-  return `${count} minute${count === 1 ? '' : 's'} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
-};
-
-/** Returns a hint about clock skew if it is large enough to explain a rejected date, and otherwise an empty string. */
-function clockNote(clockSkewMs: number | null): string {
-  if (clockSkewMs === null || Math.abs(clockSkewMs) <= clockToleranceMs) return '';
-  return ` This computer’s clock is ${minutes(clockSkewMs)} the server’s. Correct the clock first.`;
+/** Returns a hint about clock skew if it is large enough to explain a rejected date, and otherwise null. */
+function clockNote(clockSkewMs: number | null): Phrase | null {
+  if (clockSkewMs === null || Math.abs(clockSkewMs) <= clockToleranceMs) return null;
+  const count = Math.round(Math.abs(clockSkewMs) / 60_000);
+  return phrase('clockSkew', { count, direction: phrase(clockSkewMs > 0 ? 'clockAhead' : 'clockBehind') });
 }
 
 const datesInCode = /expired|not-yet-valid/;
@@ -51,7 +48,7 @@ export class ServerRefused extends Failure {
 
   constructor(
     code: FailureCode,
-    message: string,
+    message: FailureMessage,
     error: PolicyFileError | VerificationError | PolicyError,
     options: ErrorOptions,
   ) {
@@ -76,17 +73,11 @@ type ServerCheck = (
 
 function identityCheck(serverKey: string): ServerCheck {
   return async (message, reportData) => {
-    if (!isSignedByServer(serverKey, message, reportData))
-      throw new Failure(
-        'server-key-wrong',
-        'The server at this address does not have the key that the study’s terms name, so no data was sent. Check the address with the study office.',
-      );
+    if (!isSignedByServer(serverKey, message, reportData)) throw failureFor('server-key-wrong', 'serverKeyWrong');
     const facts = { serverKey };
     return await Promise.resolve({ kind: 'server-key', class: 'unattested', facts, validUntilMs: null, checks: [] });
   };
 }
-
-const nothing = 'This hospital sends no data to a server that does not pass attestation.';
 
 /**
  * Enforces the minimum that a real study requires of evidence, even if its policy omits it. A policy that lists the software for one kind
@@ -126,9 +117,13 @@ export function serverCheck(
     let policyVersion: number | null = null;
     const note = clockNote(clockSkewMs);
     const refused = (code: FailureCode, error: PolicyFileError | VerificationError | PolicyError): ServerRefused => {
-      const isOfDates = note !== '' && datesInCode.test(error.code);
-      const sentence = `The server did not pass attestation (${error.code}): ${error.message} ${nothing}${isOfDates ? note : ''}`;
-      return new ServerRefused(isOfDates ? 'clock-wrong' : code, sentence, error, { cause: error });
+      const isOfDates = note !== null && datesInCode.test(error.code);
+      const refusal = failureMessage('serverNotAttested', {
+        code: error.code,
+        reason: error.message,
+        clock: isOfDates && note,
+      });
+      return new ServerRefused(isOfDates ? 'clock-wrong' : code, refusal, error, { cause: error });
     };
     try {
       // The policy needs no signatures of its own, because the study office signed the invitation that carries it. It is checked each time,

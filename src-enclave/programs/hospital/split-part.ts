@@ -2,7 +2,7 @@
 // server lacks, and receives the adapters that the server trains on them.
 
 import { sumOf } from '../../common/base/sums.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
@@ -104,7 +104,7 @@ export async function* takeSplitPart(
         break;
       }
       case 'failed':
-        throw new Failure('server-failed', `The server reported an error. ${message.reason}`);
+        throw failureFor('server-failed', 'serverFailed', { reason: message.reason });
       default:
         throw invalid(`unexpected message type ${message.kind}`);
     }
@@ -194,10 +194,7 @@ function checked(
     !hasShapes(deltas.attach(adapterIn(tensors)), expectedShapes) ||
     !hasOnlyFiniteValues(tensors)
   )
-    throw new Failure(
-      'adapter-mismatch',
-      'The server sent an adapter whose tensors do not match the approved terms. Check that this computer and the server run the same version of Cloister.',
-    );
+    throw failureFor('adapter-mismatch', 'sentTensorsDiffer');
   if (adapterHash(tensors) !== message.adapterHash) throw invalid('the adapter does not match its hash');
   return tensors;
 }

@@ -2,7 +2,7 @@
 // it asks them to or exits, and report how the job ended (workflows/host/hospital-host.ts).
 
 import { openParentPort } from '../../common/base/enclave-port.ts';
-import { Failure, isAbort, recordOfFailure } from '../../common/base/failure.ts';
+import { cancellation, Failure, isAbort, recordOfFailure } from '../../common/base/failure.ts';
 import type { FromEnclave } from '../../common/schemas/study/hospital-events.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
 import { enclaveExitCodes } from '../support/exit-codes.ts';
@@ -31,7 +31,7 @@ export function openStudyProcess(): StudyProcess {
   if (port === null) process.exit(enclaveExitCodes.badStart);
   const controller = new AbortController();
   const { signal } = controller;
-  const stop = (): void => controller.abort(new Failure('cancelled', 'Stopped on request.'));
+  const stop = (): void => controller.abort(cancellation());
   port.onClose(() => {
     stop();
     // Exit even if work is still running. The parent is gone, and everything important is journalled.

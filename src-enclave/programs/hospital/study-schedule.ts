@@ -2,8 +2,9 @@
 // response for each step, and the maximum numbers. A request that was answered before is not counted again, because the response is a
 // function of the request and reveals nothing new. That is what lets a restarted server repeat its last steps.
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import { sumOf } from '../../common/base/sums.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { DisclosureKind } from '../../common/schemas/study/disclosures.ts';
 import { assumedRows, maxGradients, type ResponseLimits } from '../../common/schemas/study/response-limits.ts';
 import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
@@ -11,10 +12,7 @@ import { responseLimitsOf } from '../../ml/recipe/response-limits.ts';
 import { stages, type ResponseJournal, type StudyResponse } from './response-journal.ts';
 
 export const beyondTerms = (what: string): Failure =>
-  new Failure(
-    'contribution-refused',
-    `The server ${what}. The approved terms do not allow this, so nothing more was sent, and the study has stopped at this hospital. Tell the study office.`,
-  );
+  failureFor('contribution-refused', 'serverBrokeSchedule', { what });
 
 const placeOf = ({ round, stage, index }: StudyResponse): string => `${round} ${stage} ${index}`;
 

@@ -1,7 +1,7 @@
 // Keeps a hospital's connection, and with it all training, to its training hours. To the server and the protocols, a pause is a lost
 // connection. The process stays alive, so it keeps the folder's lock and the vectors that it has already computed.
 
-import { Failure, isAbort } from '../../common/base/failure.ts';
+import { Failure, isAbort, translatable } from '../../common/base/failure.ts';
 import {
   hoursTest,
   nextOpeningMs,
@@ -39,7 +39,7 @@ export async function* withinHours<Event, Result>(
     signal.throwIfAborted();
     const closing = new AbortController();
     const watch = setInterval(() => {
-      if (!isOpen(Date.now())) closing.abort(new Failure('cancelled', message));
+      if (!isOpen(Date.now())) closing.abort(new Failure('cancelled', translatable(message, 'outsideHours')));
     }, checkEveryMs);
     try {
       return yield* connect(AbortSignal.any([signal, closing.signal]));

@@ -3,7 +3,7 @@
 
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { systemClock } from '../../common/base/clock.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../../security/channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../security/channel/device-evidence.ts';
@@ -85,16 +85,13 @@ export async function openOfficeLink(
       await transport.send(encodeTensorFrame(question, null), 'counts');
       const { message, tensors } = decodeTensorFrame(await transport.receive(signal), largestResultBytes);
       const answer = officeAnswerSchema.parse(message);
-      if (answer.kind === 'refused') throw new Failure(answer.code, answer.reason);
+      if (answer.kind === 'refused') throw failureFor(answer.code, 'serverReported', { reason: answer.reason });
       return { answer, tensors };
     };
     const viewAfter = async (question: OfficeQuestion): Promise<OfficeView> => {
       const { answer } = await ask(question);
       if (answer.kind === 'view') return answer.view;
-      throw new Failure(
-        'message-invalid',
-        'The server sent an unexpected response. Use the same version of Cloister on this computer and the server.',
-      );
+      throw failureFor('message-invalid', 'officeResponseUnexpected');
     };
     return {
       view: async () => await viewAfter({ kind: 'view' }),
@@ -102,10 +99,7 @@ export async function openOfficeLink(
       adapterOf: async (round, delta) => {
         const { tensors } = await ask({ kind: 'adapter', round, delta });
         if (tensors !== null) return tensors;
-        throw new Failure(
-          'message-invalid',
-          'The server did not send the adapter. Use the same version of Cloister on this computer and the server.',
-        );
+        throw failureFor('message-invalid', 'officeAdapterNotSent');
       },
       close: () => {
         transport.close();

@@ -8,6 +8,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { asFailure, Failure, recordOfFailure } from '../../common/base/failure.ts';
 import { openParentPort } from '../../common/base/enclave-port.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
 import { usualThreads } from '../../common/options/threads.ts';
 import {
@@ -74,10 +75,9 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
 
 async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
   const { server, policy } = readOfficeFolder(folder);
-  if (server === null || policy === null) throw new Failure('study-invalid', 'This study has no server yet.');
+  if (server === null || policy === null) throw failureFor('study-invalid', 'studyWithoutServer');
   const address = listeningAddress(server, true);
-  if (!(await canListen(server)))
-    throw new Failure('server-unreachable', `Port ${address.port} is in use. Close the program that is using it.`);
+  if (!(await canListen(server))) throw failureFor('server-unreachable', 'portInUse', { port: String(address.port) });
   return await serveStudy({
     files: readStudyFiles(folder),
     policyBytes: Buffer.from(policy),

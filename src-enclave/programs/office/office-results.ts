@@ -4,10 +4,11 @@ import { existsSync } from 'node:fs';
 import { cp, mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { asFailure, Failure, whileDoing } from '../../common/base/failure.ts';
+import { asFailure, whileDoing } from '../../common/base/failure.ts';
 import { withFolderLock } from '../../common/base/folder-lock.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { rename } from '../../common/base/rename.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { OfficeJob } from '../../common/schemas/study/hospital-job.ts';
 import { officeViewSchema, reportFiles, type OfficeRound, type OfficeView } from '../../common/schemas/study/office.ts';
@@ -68,7 +69,7 @@ export class OfficeResults {
 
   /** The app and `cloister office follow` may follow one study at the same time, so they take turns to write its results. */
   async #whileLocked<Result>(write: () => Promise<Result>): Promise<Result> {
-    const inUse = `Another process is still saving results in ${this.#folder}. Close it, and try again.`;
+    const inUse = failureMessage('resultsInUse', { folder: this.#folder });
     return await withFolderLock(this.#folder, inUse, write, lockPatienceMs);
   }
 
@@ -77,10 +78,7 @@ export class OfficeResults {
     const folder = this.#folderOf(round);
     const adapter = await adapterOf();
     if (adapterHash(adapter) !== round.adapterHash)
-      throw new Failure(
-        'message-invalid',
-        `The adapter that the server sent does not match the hash recorded for round ${round.round}.`,
-      );
+      throw failureFor('message-invalid', 'roundHashDiffers', { round: String(round.round) });
     const deltas = new DeltaFiles(this.#folder);
     const whole = await deltas.download(adapter, adapterOf);
     const model = (this.#model ??= await openStudyModel(terms, { ...this.#place, weights: 'stored' }));

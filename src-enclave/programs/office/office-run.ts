@@ -27,6 +27,7 @@ import { openOfficeLink, type OfficeLink } from './office-link.ts';
 import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../common/schemas/study/counts.ts';
 import { sayCountStatus } from '../../common/i18n/count-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { withExactCounts } from '../../common/schemas/results/result-model.ts';
 import { withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
@@ -50,16 +51,8 @@ type OfficeSurroundings = {
 export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings): Promise<void> {
   const stored = readOfficeFolder(job.folder);
   const { server, policy, terms } = stored;
-  if (terms.flower !== undefined)
-    throw new Failure(
-      'option-invalid',
-      'This study runs on a Flower SuperLink. Check its status with flwr list and flwr log.',
-    );
-  if (server === null || policy === null)
-    throw new Failure(
-      'option-invalid',
-      'This study has no server address yet. Invite its hospitals first with cloister invite.',
-    );
+  if (terms.flower !== undefined) throw failureFor('option-invalid', 'studyOnFlower');
+  if (server === null || policy === null) throw failureFor('option-invalid', 'inviteHospitalsFirst');
   const { order } = job;
   // The app needs the study to show its page, on which it asks for the passphrase.
   if (order?.kind !== 'invite') surroundings.tell({ kind: 'study', study: studyOf(stored, server) });
@@ -259,5 +252,5 @@ function isTransient(error: unknown): boolean {
 
 function asFailureOf(error: unknown): unknown {
   if (!(error instanceof ChannelError)) return error;
-  return new Failure('channel-refused', `${error.message} (${error.code})`, { cause: error });
+  return failureFor('channel-refused', 'channelFailed', { reason: error.message, code: error.code }, { cause: error });
 }

@@ -1,7 +1,7 @@
 // Gathers the facts for the report of a run on this computer.
 
 import { productVersion } from '../../common/base/assets.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { adapterSentence, optionClauses } from '../../common/options/recorded.ts';
 import { plannedRecipe, type RunPlan } from '../../common/schemas/results/run-events.ts';
 import type { RunRecord } from '../../common/schemas/results/run-record.ts';
@@ -33,11 +33,7 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
 export function factsOfRun({ summary, plan, environment }: RunRecord, dataset: PaperDataset | null): PaperFacts {
   const whole = plan && resultOfRun(plan, summary);
   const result = whole?.privacy ? besideEpsilon(whole) : whole;
-  if (plan === null || !result?.test)
-    throw new Failure(
-      'run-nothing-to-export',
-      'This run has no test result yet. Write the report when it has finished.',
-    );
+  if (plan === null || !result?.test) throw failureFor('run-nothing-to-export', 'noTestResultYet');
   const { data } = plan;
   const { test: model, localOnly, rows, privacy } = result;
   const { centralised, seconds } = summary;

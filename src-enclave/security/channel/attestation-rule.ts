@@ -2,7 +2,7 @@
 // for confinement (docs/guides/deploying.md).
 
 import { adminRuleFile, readAdminRule } from '../../common/base/admin-rule.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { lacksEvidence } from '../../common/schemas/study/unattested.ts';
 
@@ -21,8 +21,5 @@ export const isServerForbidden = (terms: Server): boolean =>
 /** @throws Failure attestation-required. */
 export function expectServerAllowed(terms: Server): void {
   if (!isServerForbidden(terms)) return;
-  throw new Failure(
-    'attestation-required',
-    'This study’s server is not attested, and your IT department allows only studies with an attested server on this computer. No data was read or sent.',
-  );
+  throw failureFor('attestation-required', 'attestedServerRequired');
 }

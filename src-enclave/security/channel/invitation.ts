@@ -3,7 +3,7 @@
 
 import { createHmac, createPublicKey, hkdfSync, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
 import { canonicalJson, sha256OfJson } from '../../common/base/digest.ts';
-import { Failure, orFail } from '../../common/base/failure.ts';
+import { Failure, orFail, translatable, type FailureMessage } from '../../common/base/failure.ts';
 import {
   decodeTerms,
   invitationFileSchema,
@@ -16,6 +16,7 @@ import {
 import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
 import { membershipOf } from './membership.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
+import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { isFromNewerRelease, newerReleaseMessage } from '../../common/schemas/study/newer-release.ts';
 
@@ -28,7 +29,7 @@ const maxFileBytes = 2_000_000;
 export function parseStudySecret(bytes: Uint8Array): Uint8Array {
   const secret = Buffer.from(Buffer.from(bytes).toString('utf8').trim(), 'hex');
   if (secret.length === 32) return secret;
-  throw new Failure('study-invalid', 'The file study-secret is damaged. Restore it from a backup.');
+  throw sharedFailure('study-invalid', 'studySecretDamaged');
 }
 
 /** Returns the hash of the terms (64 hexadecimal digits), which is what a hospital approves. */
@@ -114,28 +115,26 @@ export type CheckedInvitation = {
  * @throws Failure invitation-invalid.
  */
 export function readInvitation(bytes: Uint8Array, officeKey: string | null = null): CheckedInvitation {
-  const refused = (what: string, error?: unknown): Failure =>
-    new Failure('invitation-invalid', `${what} Ask the study office to send the invitation again.`, {
-      cause: error,
-    });
+  const refused = (what: FailureMessage, error?: unknown): Failure =>
+    sharedFailure('invitation-invalid', 'invitationRefused', { problem: what.sentence }, { cause: error });
   // Recognise a safetensors file, which starts with the length of its header followed by JSON.
   if (Buffer.from(bytes.subarray(8, 100_000)).includes('{"cloister":'))
-    throw new Failure(
-      'invitation-invalid',
-      'This file is for the server’s operator. Ask the study office for this hospital’s invitation, whose name ends in .cloister-study.',
-    );
-  if (bytes.length > maxFileBytes) throw refused('This file is too large to be a study invitation.');
+    throw sharedFailure('invitation-invalid', 'invitationIsServerFile');
+  if (bytes.length > maxFileBytes) throw refused(sharedMessage('invitationTooLarge'));
   let json: unknown;
   try {
     json = parseJsonBytes(bytes);
   } catch (error) {
-    throw refused('This file is not a study invitation, or it is incomplete.', error);
+    throw refused(sharedMessage('notAnInvitation'), error);
   }
   const parsed = invitationFileSchema.safeParse(json);
   if (isFromNewerRelease(invitationFileSchema, json))
-    throw new Failure('invitation-invalid', newerReleaseMessage('This invitation'), { cause: parsed.error });
-  if (!parsed.success)
-    throw refused('This file is not a valid study invitation for this version of Cloister.', parsed.error);
+    throw new Failure(
+      'invitation-invalid',
+      translatable(newerReleaseMessage('This invitation'), 'fileOfNewerRelease'),
+      { cause: parsed.error },
+    );
+  if (!parsed.success) throw refused(sharedMessage('invitationMalformed'), parsed.error);
   const { invitation, signature } = parsed.data;
   const key = Buffer.from(signature.key, 'base64');
   const isSigned = verify(
@@ -144,12 +143,11 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     ed25519PublicKey(key),
     Buffer.from(signature.value, 'base64'),
   );
-  if (!isSigned)
-    throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed after signing.`);
+  if (!isSigned) throw refused(sharedMessage('invitationUnsigned', { office: invitation.terms.office }));
   if (officeKey !== null && officeKey.toLowerCase() !== key.toString('hex'))
-    throw refused('This invitation was not signed with the study office key that you specified.');
+    throw refused(sharedMessage('invitationOfOtherKey'));
   if (!everyoneIn(invitation.terms).includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)
-    throw refused('This invitation is for a hospital that is not part of the study.');
+    throw refused(sharedMessage('invitationForOutsider'));
   return { invitation, officeKey: key.toString('hex'), termsHash: termsHash(invitation.terms) };
 }
 
@@ -158,8 +156,10 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
  * @throws Failure study-invalid.
  */
 export function readTerms(bytes: Uint8Array): StudyTerms {
-  const invalid = 'This file is not a valid study file. Create the file with cloister study.';
+  const invalid = sharedMessage('studyFileInvalid');
   const json = orFail('study-invalid', invalid, () => parseJsonBytes(bytes));
-  const message = isFromNewerRelease(termsSchema, json) ? newerReleaseMessage('This study file') : invalid;
+  const message = isFromNewerRelease(termsSchema, json)
+    ? translatable(newerReleaseMessage('This study file'), 'fileOfNewerRelease')
+    : invalid;
   return orFail('study-invalid', message, () => termsSchema.parse(json));
 }

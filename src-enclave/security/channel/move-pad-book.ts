@@ -3,8 +3,9 @@
 import { cp, mkdir, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sha256OfFile } from '../../common/base/digest.ts';
-import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
+import { asFailure, hasCode } from '../../common/base/failure.ts';
 import { isFolderTaken } from '../../common/base/folder-lock.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { burnPadBook } from './pad-book.ts';
 
 async function copyVerified(from: string, target: string): Promise<void> {
@@ -18,8 +19,7 @@ async function copyVerified(from: string, target: string): Promise<void> {
   const [original, copy] = await Promise.all(
     [from, target].map(async (side) => await sha256OfFile(join(side, 'pad.bin'))),
   );
-  if (original !== copy)
-    throw new Failure('run-invalid', 'The copy of the pad book does not match the original. Use another drive.');
+  if (original !== copy) throw failureFor('run-invalid', 'padCopyDiffers');
 }
 
 /**
@@ -27,8 +27,7 @@ async function copyVerified(from: string, target: string): Promise<void> {
  * @throws Failure run-exists, run-invalid, data-folder-in-use, disk-full, no-permission.
  */
 export async function movePadBook(from: string, target: string): Promise<void> {
-  if (await isFolderTaken(from))
-    throw new Failure('data-folder-in-use', 'Another program is using this pad book. Close that program first.');
+  if (await isFolderTaken(from)) throw failureFor('data-folder-in-use', 'padInUse');
   try {
     await mkdir(target, { mode: 0o700 });
     await copyVerified(from, target).catch(async (error: unknown) => {
@@ -36,8 +35,7 @@ export async function movePadBook(from: string, target: string): Promise<void> {
       throw error;
     });
   } catch (error) {
-    if (hasCode(error, 'EEXIST'))
-      throw new Failure('run-exists', `${target} already exists. Choose another folder.`, { cause: error });
+    if (hasCode(error, 'EEXIST')) throw failureFor('run-exists', 'padTargetTaken', { target }, { cause: error });
     throw asFailure(error, 'copying the pad book', 'try again');
   }
   await burnPadBook(from);

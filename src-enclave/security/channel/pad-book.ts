@@ -11,6 +11,7 @@ import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { isFolderTaken, takeFolder, type FolderLock } from '../../common/base/folder-lock.ts';
 import { openJournal, peekJournal, type JournalEntry } from '../../common/base/journal.ts';
 import { writeAll } from '../../common/base/write-all.ts';
+import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { ChannelError } from './errors.ts';
 import { PadMarks, type Marks, type MarksStore, type PadSizes } from './pad-marks.ts';
 
@@ -54,11 +55,8 @@ export type OpenPad = Pick<PadBook, 'marks' | 'take' | 'eraseSkipped' | 'close'>
   readonly serverKey?: Uint8Array | undefined;
 };
 
-function damaged(): Failure {
-  return new Failure(
-    'run-invalid',
-    'This pad book is damaged or incomplete. Destroy (burn) both halves and create a new pad book.',
-  );
+function damaged(options?: ErrorOptions): Failure {
+  return sharedFailure('run-invalid', 'padDamaged', {}, options);
 }
 
 /**
@@ -88,10 +86,7 @@ export async function createPadBook(
     }
   } catch (error) {
     for (const folder of made) await rm(folder, { recursive: true, force: true });
-    if (hasCode(error, 'EEXIST'))
-      throw new Failure('run-exists', 'A file or folder with this name already exists. Choose a new folder.', {
-        cause: error,
-      });
+    if (hasCode(error, 'EEXIST')) throw sharedFailure('run-exists', 'padNameTaken', {}, { cause: error });
     throw asFailure(error, 'creating the pad book', 'try again');
   }
 }
@@ -127,14 +122,12 @@ export async function readBook(folder: string): Promise<Book> {
   try {
     text = await readFile(join(folder, bookFile), 'utf8');
   } catch (error) {
-    throw new Failure('run-missing', 'This folder contains no pad book. Choose a pad book’s folder.', {
-      cause: error,
-    });
+    throw sharedFailure('run-missing', 'padBookAbsent', {}, { cause: error });
   }
   try {
     return bookSchema.parse(JSON.parse(text));
   } catch (error) {
-    throw new Failure('run-invalid', damaged().message, { cause: error });
+    throw damaged({ cause: error });
   }
 }
 
@@ -148,7 +141,7 @@ export async function inspectPadBook(folder: string): Promise<Book> {
     const hasKey = book.owner === undefined || (await stat(join(folder, serverKeyFile))).size === serverKeyBytes;
     if (hasKey && (await stat(join(folder, padFile))).size === 2 * book.halfBytes) return book;
   } catch (error) {
-    throw new Failure('run-invalid', damaged().message, { cause: error });
+    throw damaged({ cause: error });
   }
   throw damaged();
 }
@@ -239,7 +232,7 @@ export class PadBook {
    */
   static async open(folder: string, sizes: Omit<PadSizes, 'half'> = usualSizes): Promise<PadBook> {
     const book = await inspectPadBook(folder);
-    const lock = await takeFolder(folder, 'Another program is using this pad book. Close that program first.');
+    const lock = await takeFolder(folder, sharedMessage('padInUse'));
     try {
       const marks = await PadMarks.open(await journalledMarks(folder), { half: book.halfBytes, ...sizes });
       const file = await open(join(folder, padFile), 'r+');
@@ -314,7 +307,7 @@ async function overwrite(path: string, length: number): Promise<void> {
  */
 export async function burnPadBook(folder: string): Promise<void> {
   const { halfBytes, owner } = await inspectPadBook(folder);
-  const lock = await takeFolder(folder, 'Another program is using this pad book. Close that program first.');
+  const lock = await takeFolder(folder, sharedMessage('padInUse'));
   try {
     await overwrite(join(folder, padFile), 2 * halfBytes);
     if (owner) await overwrite(join(folder, serverKeyFile), serverKeyBytes);

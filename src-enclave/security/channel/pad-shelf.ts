@@ -4,7 +4,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { ChannelError } from './errors.ts';
 import { bookFile, PadBook, readBook, readPadBookStatus, type Book, type Owner, type PadStatus } from './pad-book.ts';
 import { usableBytes } from './pad-marks.ts';
@@ -35,11 +35,9 @@ async function singleBook(folder: string, owner: Owner): Promise<ShelvedBook> {
   const status = await readPadBookStatus(folder);
   const issuedFor = status.book.owner;
   if (issuedFor === undefined || belongsTo(status.book, owner)) return { ...status, folder };
-  const other = issuedFor.termsHash === owner.termsHash ? `the hospital ${issuedFor.hospital}` : 'another study';
-  throw new Failure(
-    'pad-unusable',
-    `This pad book was issued for ${other}. Use the one that came with the invitation.`,
-  );
+  throw issuedFor.termsHash === owner.termsHash
+    ? sharedFailure('pad-unusable', 'padOfOtherHospital', { hospital: issuedFor.hospital })
+    : sharedFailure('pad-unusable', 'padOfOtherStudy');
 }
 
 /**
@@ -51,14 +49,10 @@ export async function booksIn(folder: string, owner: Owner): Promise<readonly Sh
   const read = await Promise.allSettled((await foldersOnShelf(folder, owner)).map((one) => singleBook(one, owner)));
   const books = read.flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
   if (new Set(books.map(({ book }) => book.id)).size < books.length)
-    throw new Failure('pad-unusable', `${folder} holds two copies of a pad book. Erase the one that was not in use.`);
+    throw sharedFailure('pad-unusable', 'padTwiceInFolder', { folder });
   if (books.length > 0) return books.toSorted((one, other) => one.book.createdAt.localeCompare(other.book.createdAt));
   throw (
-    read.find((one) => one.status === 'rejected')?.reason ??
-    new Failure(
-      'pad-unusable',
-      `${folder} holds no pad book for this hospital and study. Connect the drive from the study office, or ask the office for a book.`,
-    )
+    read.find((one) => one.status === 'rejected')?.reason ?? sharedFailure('pad-unusable', 'padNotInFolder', { folder })
   );
 }
 

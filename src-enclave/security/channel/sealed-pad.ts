@@ -4,7 +4,7 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { z } from 'zod';
-import { asFailure } from '../../common/base/failure.ts';
+import { asFailure, translatable } from '../../common/base/failure.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import { readAt } from '../../common/base/tar-archive.ts';
@@ -125,7 +125,11 @@ export async function openSealedPad(
   )
     throw new ChannelError('pad-damaged');
   await mkdir(marksFolder, { recursive: true, mode: 0o700 });
-  const lock = await takeFolder(marksFolder, 'Another connection is using this pad book.', closingMs);
+  const lock = await takeFolder(
+    marksFolder,
+    translatable('Another connection is using this pad book.', 'padInUseByConnection'),
+    closingMs,
+  );
   try {
     const marks = await PadMarks.open(await journalledMarks(marksFolder), { half: halfBytes, ...sizes });
     const file = await open(range.path, 'r');

@@ -13,7 +13,7 @@ import {
   sign,
   verify,
 } from 'node:crypto';
-import { Failure } from '../../common/base/failure.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 /** The DER prefixes that precede the 32 bytes of each kind of key (RFC 8410). */
@@ -132,8 +132,5 @@ function answerOf({ compute }: KnownAnswer): string | null {
 export function expectPrimitives(): void {
   const broken = failedPrimitives();
   if (broken.length > 0)
-    throw new Failure(
-      'engine-failed',
-      `The cryptographic self-test failed for ${broken.join(', ')}. Reinstall Cloister.`,
-    );
+    throw sharedFailure('engine-failed', 'cryptoSelfTestFailed', { algorithms: broken.join(', ') });
 }

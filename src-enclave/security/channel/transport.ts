@@ -3,8 +3,9 @@
 
 import { Arrivals } from '../../common/base/message-queue.ts';
 import { expectPositiveInteger } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
 
 export type Transport = {
@@ -107,8 +108,5 @@ function plus({ frames, bytes }: TrafficCount, frame: Uint8Array): TrafficCount 
 }
 
 function closed(): Failure {
-  return new Failure(
-    'transport-closed',
-    'The connection between the hospital and the coordinator is closed. To continue, run the same command with --resume.',
-  );
+  return sharedFailure('transport-closed', 'coordinatorDisconnected');
 }

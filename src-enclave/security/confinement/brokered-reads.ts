@@ -5,7 +5,8 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, join, resolve } from 'node:path';
-import { Failure, hasCode } from '../../common/base/failure.ts';
+import { hasCode } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { unixFamily } from './seccomp.ts';
 import { notChosen, receiveDescriptor, type BrokerReply, type BrokerRequest } from './descriptors.ts';
 import { fixedMemory, openLibc, systemError, type Libc } from './libc.ts';
@@ -101,10 +102,7 @@ export async function readThroughDoor(door: string): Promise<void> {
     const handed = asked('read', path);
     if ('descriptor' in handed) return handed.descriptor;
     if (handed.errno !== notChosen) throw systemError(handed.errno, 'open');
-    throw new Failure(
-      'no-permission',
-      `Cloister can read only files that you have chosen in the app. Choose ${basename(path)} again.`,
-    );
+    throw failureFor('no-permission', 'fileNotChosen', { name: basename(path) });
   };
   const using = <T>(path: string, use: (descriptor: number) => T): T => {
     const descriptor = open(path);

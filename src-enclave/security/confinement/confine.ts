@@ -3,7 +3,8 @@
 
 import { readdir } from 'node:fs/promises';
 import { adminRuleFile, readAdminRule } from '../../common/base/admin-rule.ts';
-import { Failure, hasCode } from '../../common/base/failure.ts';
+import { hasCode } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Confinement } from '../../common/ipc/app-records.ts';
 import { closeFiles, type Places } from './landlock.ts';
 import { closeNetwork, relayFamilies } from './seccomp.ts';
@@ -32,10 +33,7 @@ async function close(places: Places, families?: readonly number[]): Promise<Conf
     return 'kernel';
   }
   if (needed.every(mayOpen)) return null;
-  throw new Failure(
-    'not-confined',
-    'The sandbox blocks a file or folder that this job needs, because its file system does not work with Landlock. Keep the data, the model and the results on a local Linux disk.',
-  );
+  throw failureFor('not-confined', 'sandboxBlocksFile');
 }
 
 /**
@@ -76,8 +74,5 @@ export async function confineRelay(places: Places): Promise<void> {
 /** @throws Failure not-confined. */
 export function expectConfined({ isRequired, obstacle, isNetworkClosed, firewall }: Confinement): void {
   if (!isRequired || firewall === 'set' || (obstacle === null && isNetworkClosed)) return;
-  throw new Failure(
-    'not-confined',
-    'This computer is set to train only inside an operating system sandbox, and the sandbox could not be set up. Run the check-up (cloister doctor) and send the result to your help desk.',
-  );
+  throw failureFor('not-confined', 'sandboxRequired');
 }

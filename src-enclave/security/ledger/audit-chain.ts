@@ -4,9 +4,10 @@
 
 import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
-import { asFailure, Failure, hasCode, whileDoing } from '../../common/base/failure.ts';
+import { asFailure, hasCode, whileDoing } from '../../common/base/failure.ts';
 import { type FolderLock, takeFolder } from '../../common/base/folder-lock.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { type AuditEvent, auditEventSchema } from '../../common/schemas/datasets/audit-event.ts';
 import { DataHistory, type HistoryEntry } from './data-history.ts';
 import { type DeviceKey, openDeviceKey } from './device-key.ts';
@@ -90,18 +91,10 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
   let lock: FolderLock | null = null;
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
-    lock = await takeFolder(
-      folder,
-      'Another Cloister process on this computer is writing to the audit log. Close that process, then try again.',
-      options.patienceMs,
-    );
+    lock = await takeFolder(folder, failureMessage('auditInUse'), options.patienceMs);
     const { end, tail, firstSegment } = await findEnd(folder, options.verified);
     const key = await openDeviceKey(folder, end === null);
-    if (end !== null && end.key !== key.publicKey)
-      throw new Failure(
-        'run-invalid',
-        'The device key does not match the key that the audit log was created with. Restore the key from a backup, or move the log elsewhere to start a new log.',
-      );
+    if (end !== null && end.key !== key.publicKey) throw failureFor('run-invalid', 'auditKeyDiffers');
     const chain = end?.chain ?? randomBytes(16).toString('hex');
     const setting = { folder, chain, key, signEvery, segmentBytes, openFile };
     const cursor = end ?? { segment: 1, records: 0, sizeBytes: 0, index: 0, hash: noHash, unsigned: 0, signEvery };
@@ -113,7 +106,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
   } catch (error) {
     lock?.release();
     if (hasCode(error, 'EEXIST', 'ENOTDIR'))
-      throw new Failure('option-invalid', `${folder} is not a folder. Choose a different path.`, { cause: error });
+      throw failureFor('option-invalid', 'auditPathNotFolder', { folder }, { cause: error });
     throw asLogFailure(error);
   }
 }

@@ -6,7 +6,8 @@ import { chmod, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { canonicalJson } from '../../common/base/digest.ts';
-import { Failure, hasCode } from '../../common/base/failure.ts';
+import { hasCode } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 const keyFileName = 'device-key.pem';
 /** The DER prefix that precedes the 32 key bytes in an Ed25519 SubjectPublicKeyInfo (RFC 8410). */
@@ -33,11 +34,7 @@ export async function openDeviceKey(folder: string, mayCreate: boolean): Promise
     if (!hasCode(error, 'ENOENT')) throw error;
   }
   if (text !== null) return readKey(text);
-  if (!mayCreate)
-    throw new Failure(
-      'run-invalid',
-      'The audit log’s device key is missing. Restore the key from a backup, or move the log elsewhere to start a new log.',
-    );
+  if (!mayCreate) throw failureFor('run-invalid', 'auditKeyMissing');
   const { privateKey } = generateKeyPairSync('ed25519');
   await writeFileAtomically(path, privateKey.export({ type: 'pkcs8', format: 'pem' }), 0o600);
   return keyOf(privateKey);
@@ -49,11 +46,7 @@ function readKey(text: string): DeviceKey {
     if (privateKey.asymmetricKeyType !== 'ed25519') throw new TypeError('the key is not an Ed25519 key');
     return keyOf(privateKey);
   } catch (error) {
-    throw new Failure(
-      'run-invalid',
-      'The audit log’s device key is damaged. Restore the key from a backup, or move the log elsewhere to start a new log.',
-      { cause: error },
-    );
+    throw failureFor('run-invalid', 'auditKeyDamaged', {}, { cause: error });
   }
 }
 

@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 import { parseJsonBytes } from '../../common/base/json.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { type DeviceKey, verifierOf } from './device-key.ts';
 import {
   chainFormat,
@@ -79,12 +79,6 @@ export function parseHead(bytes: Uint8Array): Head {
   const { data } = headSchema.safeParse(json);
   if (data !== undefined && isSigned(data)) return data;
   if (z.looseObject({ format: z.int().min(chainFormat + 1) }).safeParse(json).success)
-    throw new Failure(
-      'state-newer',
-      'This signed audit log head was written by a newer version of Cloister. Use that version.',
-    );
-  throw new Failure(
-    'option-invalid',
-    'This file is not a signed audit log head, or it was changed. Use a file written by cloister audit head.',
-  );
+    throw failureFor('state-newer', 'auditHeadNewer');
+  throw failureFor('option-invalid', 'auditHeadInvalid');
 }

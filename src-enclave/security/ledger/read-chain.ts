@@ -1,7 +1,8 @@
 // Reads entries of a chain, even while another process is writing to it. Lines are only checked individually; verify-chain.ts checks the
 // integrity of the whole chain.
 
-import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
+import { asFailure, hasCode, type Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { type AuditRecord, decodeLine, maxLineBytes, type RecordEvent } from './record.ts';
 import { listSegments, readFirstLine, readSegment } from './segments.ts';
 
@@ -23,26 +24,16 @@ export type EntryRange = {
 const maxEntries = 10_000;
 
 export function newerChain(): Failure {
-  return new Failure(
-    'state-newer',
-    'The audit log was written by a newer version of Cloister. Use that version or a newer one.',
-  );
+  return failureFor('state-newer', 'auditNewer');
 }
 
 export function noChain(folder: string): Failure {
-  return new Failure(
-    'run-missing',
-    `There is no audit log in ${folder}. Cloister creates the log when it records the first action.`,
-  );
+  return failureFor('run-missing', 'auditMissing', { folder });
 }
 
 /** @param index The first entry that cannot be trusted. */
 export function brokenChain(index: number): Failure {
-  return new Failure(
-    'run-invalid',
-    `Entry ${index.toLocaleString('en')} of the audit log was changed or removed. Run cloister audit verify ` +
-      'for details, then restore the log from a backup or move it elsewhere to start a new log.',
-  );
+  return failureFor('run-invalid', 'auditEntryChanged', { entry: index });
 }
 
 /** Yields records in order, holding one segment in memory at a time. A last line that is still being written is ignored. */
@@ -124,9 +115,6 @@ export async function readLastIndex(folder: string): Promise<number> {
 
 export function asReadFailure(error: unknown): unknown {
   // Retention removed a segment after it was listed and before it was read.
-  if (hasCode(error, 'ENOENT'))
-    return new Failure('run-busy', 'The audit log changed while it was being read. Try again.', {
-      cause: error,
-    });
+  if (hasCode(error, 'ENOENT')) return failureFor('run-busy', 'auditChangedWhileRead', {}, { cause: error });
   return asFailure(error, 'reading the audit log', 'try again');
 }

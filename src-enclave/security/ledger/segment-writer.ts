@@ -4,7 +4,8 @@
 import { rm } from 'node:fs/promises';
 import { syncFolder } from '../../common/base/atomic-file.ts';
 import { sha256Hex } from '../../common/base/digest.ts';
-import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
+import { asFailure, hasCode } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { DeviceKey } from './device-key.ts';
 import { statementOf } from './head.ts';
 import { type AuditRecord, chainFormat, encodeRecord, type RecordEvent, type RecordPlace } from './record.ts';
@@ -245,13 +246,6 @@ export class SegmentWriter {
 
 /** Converts a full disk to a failure specific to the log. Other file system errors are converted as usual. */
 export function asLogFailure(error: unknown): unknown {
-  if (hasCode(error, 'ENOSPC', 'EDQUOT'))
-    return new Failure(
-      'disk-full',
-      'The disk is full, so the audit log cannot be written and actions that must be logged are blocked. Free some space.',
-      {
-        cause: error,
-      },
-    );
+  if (hasCode(error, 'ENOSPC', 'EDQUOT')) return failureFor('disk-full', 'auditDiskFull', {}, { cause: error });
   return asFailure(error, 'writing the audit log', 'try again');
 }

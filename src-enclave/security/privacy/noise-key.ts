@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically, sealEarlierFile } from '../../common/base/atomic-file.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { newNoiseKey } from './noise.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';
 
@@ -20,10 +20,7 @@ export async function noiseKeyIn(folder: string): Promise<Uint8Array> {
   const key = stored ?? newNoiseKey();
   if (stored === null) await writeFileAtomically(path, key, 0o600);
   if (key.length === 32) return key;
-  throw new Failure(
-    'run-invalid',
-    `The differential privacy noise key in ${folder} is damaged, so this run cannot resume. Start a new run.`,
-  );
+  throw failureFor('run-invalid', 'noiseKeyDamaged', { folder });
 }
 
 /** Deletes the key. Call this when training has ended, because anyone with the key could regenerate the noise and subtract it. */

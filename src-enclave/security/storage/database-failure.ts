@@ -1,12 +1,12 @@
 // Converts the SQLite errors that a user can fix into failures with helpful messages.
 
 import { z } from 'zod';
-import { asFailure, Failure } from '../../common/base/failure.ts';
+import { asFailure, Failure, type FailureMessage } from '../../common/base/failure.ts';
 
 type DatabaseWords = {
-  readonly full: string;
-  readonly locked: string;
-  readonly damaged: string;
+  readonly full: string | FailureMessage;
+  readonly locked: string | FailureMessage;
+  readonly damaged: string | FailureMessage;
   /** The action and remedy in the message for any other error, such as "writing the stored data" and "try again". */
   readonly doing: string;
   readonly again: string;

@@ -11,7 +11,8 @@ import {
   hkdfSync,
   type KeyObject,
 } from 'node:crypto';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 /** The DER prefix that precedes the 32 key bytes in an X25519 SubjectPublicKeyInfo (RFC 8410). */
 const keyPrefix = Buffer.from('302a300506032b656e032100', 'hex');
@@ -90,9 +91,5 @@ function keyOfRaw(raw: Uint8Array): KeyObject {
 }
 
 function invalid(cause?: unknown): Failure {
-  return new Failure(
-    'message-invalid',
-    'The data’s encryption key could not be passed between Cloister’s processes. Try again.',
-    { cause },
-  );
+  return failureFor('message-invalid', 'keyNotPassed', {}, { cause });
 }

@@ -6,8 +6,9 @@ import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:
 import { open } from 'node:fs/promises';
 import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { fileKeyOf } from './sealed-stream.ts';
 
 const magic = Buffer.from('CLRECS01', 'latin1');
@@ -47,11 +48,7 @@ function unseal(key: Uint8Array, index: number, sealed: Uint8Array): Buffer {
 }
 
 function damaged(options?: ErrorOptions): Failure {
-  return new Failure(
-    'dataset-damaged',
-    'The encrypted records were not used, because they are damaged or were encrypted with a different key.',
-    options,
-  );
+  return sharedFailure('dataset-damaged', 'sealedRecordsDamaged', {}, options);
 }
 
 /**

@@ -5,7 +5,8 @@
 
 import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes } from 'node:crypto';
 import { open, rm, type FileHandle } from 'node:fs/promises';
-import { asFailure, Failure, hasCode, whileDoing } from '../../common/base/failure.ts';
+import { asFailure, hasCode, whileDoing, type Failure } from '../../common/base/failure.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 
 const magic = Buffer.from('CLSEAL01', 'latin1');
 const saltBytes = 32;
@@ -39,7 +40,7 @@ export async function createSealed(path: string, key: Uint8Array): Promise<Seale
   const salt = randomBytes(saltBytes);
   const fileKey = fileKeyOf(key, salt);
   const file = await open(path, 'wx', 0o600).catch((error: unknown) => {
-    if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', 'A file with this name already exists.');
+    if (hasCode(error, 'EEXIST')) throw sharedFailure('run-exists', 'sealedNameTaken');
     throw asFailure(error, 'writing stored data', 'try again');
   });
   const hash = createHash('sha256');
@@ -166,11 +167,7 @@ function opened(sealed: Buffer, fileKey: Uint8Array, nonce: Uint8Array): Buffer 
 
 async function openToRead(path: string): Promise<FileHandle> {
   return await open(path, 'r').catch((error: unknown) => {
-    if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-      throw new Failure(
-        'dataset-missing',
-        'The stored copy of this data is missing. Import the data again, or restore a backup.',
-      );
+    if (hasCode(error, 'ENOENT', 'ENOTDIR')) throw sharedFailure('dataset-missing', 'storedCopyMissing');
     throw asFailure(error, 'reading stored data', 'try again');
   });
 }
@@ -194,9 +191,5 @@ function nonceOf(chunk: number, isLast: boolean): Buffer {
 }
 
 function damaged(cause?: unknown): Failure {
-  return new Failure(
-    'dataset-damaged',
-    'The stored copy of this data failed its integrity check and was not used. Import the data again, or restore a backup.',
-    { cause },
-  );
+  return sharedFailure('dataset-damaged', 'storedCopyAltered', {}, { cause });
 }

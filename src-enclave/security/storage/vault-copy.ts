@@ -6,7 +6,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { syncFolder } from '../../common/base/atomic-file.ts';
 import { sha256OfFile } from '../../common/base/digest.ts';
-import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
+import { asFailure, hasCode } from '../../common/base/failure.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { rename } from '../../common/base/rename.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
@@ -59,7 +59,7 @@ export async function copyVault(
   try {
     const protection = await vault.wrappedKey(passphrase);
     await mkdir(to, { mode: 0o700 }).catch((error: unknown) => {
-      if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', `${to} already exists. Choose a different name.`);
+      if (hasCode(error, 'EEXIST')) throw failureFor('run-exists', 'backupNameTaken', { name: to });
       throw error;
     });
     try {
@@ -146,10 +146,7 @@ export async function restoreVault(
 ): Promise<BackupContents> {
   const folder = vaultFolder(dataRoot);
   if (closeStored === undefined && (await protectionOf(pathsIn(folder).key)) !== null)
-    throw new Failure(
-      'run-exists',
-      'This computer already has stored data, and restoring a backup never overwrites it. If the stored data is damaged, move the "vault" folder elsewhere first.',
-    );
+    throw failureFor('run-exists', 'restoreOverStoredData');
   const staged = pathsIn(`${folder}.restoring`);
   try {
     const { hasManifest, ...keyFile } = await keyFileOf(from);

@@ -6,7 +6,7 @@ import { closeSync, fsyncSync, openSync, readSync, statSync, writeFileSync } fro
 import { createRequire } from 'node:module';
 import type Database from 'libsql';
 import { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { databaseGuard } from './database-failure.ts';
 import { migrations, type Migration } from './migrations.ts';
 
@@ -96,7 +96,7 @@ export function openVaultDatabase(
             database.exec('rollback');
           }
         }
-        throw new Failure('run-busy', 'A run is writing to the stored data. Try again in a moment.');
+        throw failureFor('run-busy', 'vaultBusy');
       }),
     close: () => {
       try {
@@ -132,11 +132,7 @@ function migrate(database: Database.Database, steps: readonly Migration[]): void
   const newest = steps.at(-1)?.version ?? 0;
   const storedVersion = (): number => versionRow.parse(database.prepare('pragma user_version').all([])[0]).user_version;
   const found = storedVersion();
-  if (found > newest)
-    throw new Failure(
-      'state-newer',
-      'The stored data was written by a newer version of Cloister. Use that version, or restore a backup from before the update.',
-    );
+  if (found > newest) throw failureFor('state-newer', 'vaultNewer');
   database.pragma('journal_mode = WAL');
   database.pragma('synchronous = FULL');
   database.pragma('temp_store = MEMORY');
@@ -158,9 +154,9 @@ function migrate(database: Database.Database, steps: readonly Migration[]): void
 }
 
 const words = {
-  full: 'The disk that holds the data folder is full. Free some space and try again.',
-  locked: 'The data folder is not writable. Change its permissions, or choose another folder.',
-  damaged: 'The stored data is damaged. Restore it from a backup.',
+  full: failureMessage('vaultDiskFull'),
+  locked: failureMessage('vaultNotWritable'),
+  damaged: failureMessage('vaultDamaged'),
   doing: 'writing the stored data',
   again: 'try again',
 };

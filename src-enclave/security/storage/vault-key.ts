@@ -5,11 +5,10 @@
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, failureWith } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';
 import type { Keystore } from './keystore.ts';
-import { prompts } from '../../common/i18n/en/prompts.ts';
 
 /** The scrypt parameters, which take 128 MiB and about half a second (RFC 7914; OWASP's values for interactive use). */
 const scryptCost = { N: 131_072, r: 8, p: 1 } as const;
@@ -95,22 +94,18 @@ export async function wrapDataKey(path: string, dataKey: Uint8Array, { passphras
 /** @throws Failure vault-locked, passphrase-wrong, run-invalid, state-newer. */
 export async function openDataKey(path: string, { passphrase, otherReadings = [], keystore }: Unlock): Promise<Buffer> {
   const file = await readVaultFile(path);
-  if (file === null) throw new Failure('vault-locked', 'There is no stored data on this computer yet.');
+  if (file === null) throw failureFor('vault-locked', 'vaultAbsent');
   const { protection } = file;
   const recovered = passphrase === null ? null : await openByCode(file, passphrase);
   if (recovered !== null) return recovered;
   if (protection.kind === 'keystore') {
     const wrapping = await keystore.read(protection.name);
-    if (wrapping === null)
-      throw new Failure(
-        'vault-locked',
-        'This computer’s keystore did not provide the key for the stored data. Sign in as the user who set up the stored data, or restore a backup.',
-      );
+    if (wrapping === null) throw failureFor('vault-locked', 'keystoreWithoutKey');
     return unsealed(protection.key, wrapping) ?? damagedVault();
   }
-  if (passphrase === null) throw new Failure('vault-locked', 'The stored data is locked. Enter its passphrase.');
+  if (passphrase === null) throw failureFor('vault-locked', 'vaultNeedsPassphrase');
   const dataKey = await unwrapped(protection, [passphrase, ...otherReadings]);
-  if (dataKey === null) throw new Failure('passphrase-wrong', prompts.passphraseWrong);
+  if (dataKey === null) throw failureWith('passphrase-wrong', { code: 'prompts.passphraseWrong' });
   return dataKey;
 }
 
@@ -143,7 +138,7 @@ function plainCode(typed: string): string | null {
  */
 export async function makeRecoveryCode(path: string, dataKey: Uint8Array): Promise<string> {
   const file = await readVaultFile(path);
-  if (file === null) throw new Failure('vault-locked', 'There is no stored data on this computer yet.');
+  if (file === null) throw failureFor('vault-locked', 'vaultAbsent');
   // The alphabet has 32 characters, so five bits of each byte select one without bias.
   const code = Array.from(randomBytes(codeLength), (byte) => codeAlphabet[byte & 31]).join('');
   const { scrypt: parameters, key } = await wrappedBy(code, dataKey);
@@ -157,8 +152,7 @@ async function openByCode({ recovery }: VaultFile, typed: string): Promise<Buffe
 }
 
 async function byKeystore(dataKey: Uint8Array, keystore: Keystore): Promise<VaultFile['protection']> {
-  if (!(await keystore.isAvailable()))
-    throw new Failure('vault-locked', 'This computer has no working system keystore. Choose a passphrase instead.');
+  if (!(await keystore.isAvailable())) throw failureFor('vault-locked', 'keystoreAbsent');
   const wrapping = randomBytes(32);
   const name = `vault-${randomBytes(8).toString('hex')}`;
   await keystore.write(name, wrapping);
@@ -168,10 +162,10 @@ async function byKeystore(dataKey: Uint8Array, keystore: Keystore): Promise<Vaul
 /** @throws Failure option-invalid if the passphrase is too short or too long. */
 export async function byPassphrase(dataKey: Uint8Array, passphrase: string): Promise<VaultFile['protection']> {
   if (passphrase.length < minPassphraseLength || passphrase.length > maxPassphraseLength)
-    throw new Failure(
-      'option-invalid',
-      `The passphrase must have ${minPassphraseLength} to ${maxPassphraseLength} characters.`,
-    );
+    throw failureFor('option-invalid', 'passphraseLength', {
+      min: String(minPassphraseLength),
+      max: String(maxPassphraseLength),
+    });
   return { kind: 'passphrase', ...(await wrappedBy(passphrase, dataKey)) };
 }
 
@@ -227,11 +221,10 @@ export async function readVaultFile(path: string): Promise<VaultFile | null> {
     return damagedVault();
   }
   const { data } = z.looseObject({ schema: z.number() }).safeParse(value);
-  if (data !== undefined && data.schema > 1)
-    throw new Failure('state-newer', 'The stored data was written by a newer version of Cloister. Use that version.');
+  if (data !== undefined && data.schema > 1) throw failureFor('state-newer', 'vaultKeyNewer');
   return vaultFileSchema.safeParse(value).data ?? damagedVault();
 }
 
 function damagedVault(): never {
-  throw new Failure('run-invalid', 'The key file of the stored data is damaged. Restore it from a backup.');
+  throw failureFor('run-invalid', 'vaultKeyDamaged');
 }

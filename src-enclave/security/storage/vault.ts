@@ -23,6 +23,7 @@ import {
 } from './vault-key.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 import { deriveFolderKey, holdRootKey } from '../../common/base/sealed-folders.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 
 type VaultStatus = {
   /** `absent` means that no vault has been created yet. */
@@ -54,7 +55,7 @@ export type Vault = {
 
 /** How long to wait for the lock, because another command may be about to finish. */
 const lockTimeoutMs = 2000;
-export const inUse = 'Another instance of Cloister has the stored data open. Close that instance, then try again.';
+export const inUse = failureMessage('vaultInUse');
 
 export const vaultFolder = (dataRoot: string): string => dataFolders(dataRoot).vault;
 

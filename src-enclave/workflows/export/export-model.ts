@@ -5,7 +5,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 
 import { sha256OfFile } from '../../common/base/digest.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { isEncoder } from '../../ml/model/config.ts';
 import { isPromptMethod } from '../../ml/model/model-definition.ts';
 import {
@@ -69,22 +69,16 @@ export async function exportModel(
 ): Promise<ExportResult> {
   const { format, precision = precisionsOf[format][0] } = options;
   if (!precisionsOf[format].includes(precision))
-    throw new Failure(
-      'option-invalid',
-      `The format ${format} does not support the precision ${precision}. Choose one of ${precisionsOf[format].join(', ')}.`,
-    );
+    throw failureFor('option-invalid', 'precisionUnsupported', {
+      format,
+      precision,
+      supported: precisionsOf[format].join(', '),
+    });
   const out = resolve(options.out);
   const isFile = extname(out).toLowerCase() === '.gguf' && format.startsWith('gguf');
   if (!isFile && /\.(gguf|onnx|safetensors)$/i.test(out))
-    throw new Failure(
-      'option-invalid',
-      `The format ${format} is exported as a folder. Pass --out a name that does not end in ${extname(out)}.`,
-    );
-  if (options.adapter === null && format === 'gguf-lora')
-    throw new Failure(
-      'option-invalid',
-      'The format gguf-lora needs an adapter. Specify a run folder or an adapter folder.',
-    );
+    throw failureFor('option-invalid', 'exportIsFolder', { format, extension: extname(out) });
+  if (options.adapter === null && format === 'gguf-lora') throw failureFor('option-invalid', 'exportNeedsAdapter');
   const folder = options.adapter === null ? null : adapterFolder(resolve(options.adapter));
   const nameOf = (name: string): string =>
     !isFile ? name : name.endsWith('.gguf') ? basename(out) : `${basename(out, extname(out))}.${name}`;

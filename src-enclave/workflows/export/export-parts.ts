@@ -1,8 +1,9 @@
 // The input and output types that all export formats share, with helpers to build files. The size of each output file is known before any
 // of its bytes are computed.
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import type { ExportFormat, Precision } from '../../common/schemas/results/export-formats.ts';
 import type { InferenceModel } from '../runs/open-adapter.ts';
 
@@ -54,9 +55,6 @@ export const codeBlock = (language: string, ...lines: readonly string[]): readon
  * Builds the failure for something that `format` cannot hold. `instead` is a format that can, or null if only the adapter's own folder can.
  */
 export function cannotHold(format: ExportFormat, what: string, instead: ExportFormat | null): Failure {
-  const remedy =
-    instead === null
-      ? 'No export format supports this. Load the adapter folder directly with PEFT (docs/reference/adapter-format.md).'
-      : `Export the model as ${instead} instead.`;
-  return new Failure('option-invalid', `The format ${format} does not support ${what}. ${remedy}`);
+  const remedy = instead === null ? phrase('noExportFormat') : phrase('exportInstead', { format: instead });
+  return failureFor('option-invalid', 'formatCannotHold', { format, what, remedy });
 }

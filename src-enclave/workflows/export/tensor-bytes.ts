@@ -1,7 +1,7 @@
 // Serialises tensors in chunks, so that only one tensor is in memory at a time. Q8_0 follows ggml's quantize_row_q8_0_ref: each block of 32
 // values has a half-precision scale and 32 signed bytes.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { narrowFloat16 } from '../../common/base/half-floats.ts';
 import { elementCount } from '../../common/base/named-tensors.ts';
 import { roundUp } from '../../common/base/round-up.ts';
@@ -61,16 +61,9 @@ function largestOf(values: Float32Array, start: number, end: number): number {
 
 function encoded(values: Float32Array, { name, precision }: StoredTensor): Uint8Array {
   const largest = largestOf(values, 0, values.length);
-  if (!Number.isFinite(largest))
-    throw new Failure(
-      'adapter-invalid',
-      `With this adapter, the tensor ${name} contains NaN or infinite values. Train the adapter again.`,
-    );
+  if (!Number.isFinite(largest)) throw failureFor('adapter-invalid', 'exportNotFinite', { name });
   if (largest > largestHalf && (precision === 'f16' || precision === 'q8_0'))
-    throw new Failure(
-      'option-invalid',
-      `The tensor ${name} has values that are too large for ${precision}. Export the model in f32.`,
-    );
+    throw failureFor('option-invalid', 'exportOverflows', { name, precision });
   switch (precision) {
     case 'f32':
       return bytesOf(values);

@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { completionStart } from '../../ml/model/objectives/next-token.ts';
 import { templateOf } from '../../ml/model/tokenizer/chat-conversation.ts';
 import type { ChatFormat, ChatSource } from '../../ml/model/tokenizer/chat-format.ts';
@@ -69,10 +69,7 @@ export function trainedTemplate({ checkpoint, sidecar }: Pick<Trained, 'checkpoi
       if (isTrained(whole.slice(0, end))) return upToResponse(own, whole.slice(end));
     const rebuilt = templateFromFormat(trained.thinking ? format.reasoning.format : format);
     if (isTrained(render(rebuilt, ['user']))) return rebuilt;
-    throw new Failure(
-      'model-unsupported',
-      'The model cannot be exported, because its chat template does not reproduce the prompt that it was trained with.',
-    );
+    throw failureFor('model-unsupported', 'exportTemplateDiffers');
   }
 
   const jinja = sidecar === null ? published : matching(sidecar);

@@ -8,8 +8,9 @@ import { basename, dirname, join } from 'node:path';
 
 import { syncFolder } from '../../common/base/atomic-file.ts';
 import { expectRoom, type FreeBytes } from '../../common/base/disk-space.ts';
-import { asFailure, Failure, hasCode, throwIfCancelled } from '../../common/base/failure.ts';
+import { asFailure, hasCode, throwIfCancelled } from '../../common/base/failure.ts';
 import { rename } from '../../common/base/rename.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { ExportFile } from './export-parts.ts';
 
 export type WrittenFile = { readonly name: string; readonly sizeBytes: number; readonly sha256: string };
@@ -30,7 +31,7 @@ function expectFree({ folder, isShared }: Destination, files: readonly ExportFil
     !isShared && statSync(path).isDirectory() && readdirSync(path).length === 0;
   const paths = isShared ? files.map(({ name }) => join(folder, name)) : [folder];
   const taken = paths.find((path) => existsSync(path) && !isEmpty(path));
-  if (taken !== undefined) throw new Failure('run-exists', `${taken} already exists. Choose another name.`);
+  if (taken !== undefined) throw failureFor('run-exists', 'nameTaken', { name: taken });
 }
 
 /**
@@ -79,17 +80,8 @@ export async function writeFiles(
   } catch (error) {
     for (const path of made) await rm(path, { recursive: true, force: true });
     if (hasCode(error, 'ENOTDIR', 'EEXIST'))
-      throw new Failure('option-invalid', `${basename(parent)} is not a folder. Choose another destination.`, {
-        cause: error,
-      });
-    if (hasCode(error, 'EFBIG'))
-      throw new Failure(
-        'disk-full',
-        'A file of the export is too large for this file system, so nothing was saved. Choose another disk.',
-        {
-          cause: error,
-        },
-      );
+      throw failureFor('option-invalid', 'destinationNotFolder', { name: basename(parent) }, { cause: error });
+    if (hasCode(error, 'EFBIG')) throw failureFor('disk-full', 'exportFileTooLarge', {}, { cause: error });
     throw asFailure(error, 'exporting the model, so nothing was saved', 'export the model again');
   }
 }

@@ -3,7 +3,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { formatAcceleratorAddress, parseAcceleratorAddress } from '../../common/base/accelerator-address.ts';
 import { ownModule } from '../../common/base/source-program.ts';
 import { relayAccelerator } from './accelerator-relay.ts';
@@ -47,10 +47,9 @@ async function startOne(args: readonly string[], { fork, modulePath }: Accelerat
   const word = await Promise.race([new Promise<unknown>((resolve) => child.onMessage(resolve)), ended]);
   if (word === 'listening') return { addresses: [path], stop };
   await stop();
-  throw new Failure(
-    'accelerator-failed',
-    `The accelerator process did not start${typeof word === 'string' ? `: ${word}` : ''}. Train without shielding, or try again.`,
-  );
+  throw failureFor('accelerator-failed', 'acceleratorNotStarted', {
+    reason: typeof word === 'string' ? `: ${word}` : '',
+  });
 }
 
 /** Combines accelerators that are starting. If one of them fails, the others are stopped and the error is thrown. */

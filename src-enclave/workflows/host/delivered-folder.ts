@@ -2,7 +2,7 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Owner } from '../../security/channel/pad-book.ts';
 import { foldersOnShelf, shelfBeside } from '../../security/channel/pad-shelf.ts';
 
@@ -12,11 +12,10 @@ export function invitationFileIn(path: string): string {
   // macOS leaves a hidden twin of every file on a drive that has no extended attributes.
   const [name, other] = readdirSync(path).filter((one) => one.endsWith('.cloister-study') && !one.startsWith('.'));
   if (name !== undefined && other === undefined) return join(path, name);
-  const found = name === undefined ? 'no invitation' : 'several invitations';
-  throw new Failure(
-    'invitation-invalid',
-    `${path} holds ${found}. Choose this hospital’s folder, or its invitation file.`,
-  );
+
+  throw failureFor('invitation-invalid', name === undefined ? 'folderWithoutInvitation' : 'folderWithInvitations', {
+    path,
+  });
 }
 
 /** Returns the folders of the owner's pad books that are in a delivered folder, or beside an invitation file. */

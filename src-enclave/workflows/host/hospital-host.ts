@@ -31,6 +31,7 @@ import { nodeFork } from './node-fork.ts';
 import { openRelay, proxyOfEnvironment, type Relay } from './relay.ts';
 import { openTunnel } from './tunnel.ts';
 import { smallHeap } from '../../common/base/source-program.ts';
+import { failureFor, failureMessage, phrase } from '../../common/i18n/failure-messages.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import { grantJson } from '../../security/storage/key-grant.ts';
@@ -132,11 +133,14 @@ export type HospitalProcess = {
 /** The error for a process that exited without reporting a failure. */
 export class HospitalKilled extends Failure {
   constructor({ code, isOutOfMemory }: ProcessExit, isOffice: boolean) {
-    const name = isOffice ? 'study office’s process' : 'hospital’s enclave process';
-    const how = isOutOfMemory ? 'out of memory' : code === null ? 'killed' : `exit code ${code}`;
+    const how = isOutOfMemory
+      ? phrase('exitOutOfMemory')
+      : code === null
+        ? phrase('exitKilled')
+        : phrase('exitCode', { code: String(code) });
     super(
       'engine-failed',
-      `The ${name} stopped unexpectedly (${how}). Run the same command again to resume from the last saved step.`,
+      failureMessage('processKilled', { process: phrase(isOffice ? 'officeProcess' : 'hospitalProcess'), how }),
     );
   }
 }
@@ -201,8 +205,8 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       post(await answer());
     } catch (error) {
       const isKnown = error instanceof Failure || error instanceof RemoteFailure;
-      const unknown = { code: 'engine-failed', detail: 'This hospital’s data cannot be opened. Try again.' };
-      post({ kind: 'data-refused', failure: isKnown ? recordOfFailure(error) : unknown });
+      const refusal = isKnown ? error : failureFor('engine-failed', 'hospitalDataUnavailable');
+      post({ kind: 'data-refused', failure: recordOfFailure(refusal) });
     }
   };
 
@@ -292,7 +296,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       endTurn?.();
       if (failure !== null) return reject(failure);
       if (exit.code === 0) return resolve();
-      if (isStopping) return reject(new Failure('cancelled', 'Stopped. You can resume from the last saved step.'));
+      if (isStopping) return reject(failureFor('cancelled', 'studyStopped'));
       reject(new HospitalKilled(exit, 'isOffice' in job));
     });
   });
@@ -304,8 +308,10 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
     post({ kind: 'begin', job: { ...job, accelerators: [...addresses] } });
   };
   begin().catch((error: unknown) => {
-    const words = 'The accelerator did not start. Try again, or train without an accelerator.';
-    failure = error instanceof Failure ? error : new Failure('accelerator-failed', words, { cause: error });
+    failure =
+      error instanceof Failure
+        ? error
+        : failureFor('accelerator-failed', 'studyAcceleratorNotStarted', {}, { cause: error });
     child.kill();
   });
   return {

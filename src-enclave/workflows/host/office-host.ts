@@ -1,8 +1,9 @@
 // Starts the process that creates a study for the app or runs the study's server (programs/office/office-process.ts).
 
 import { fileURLToPath } from 'node:url';
-import { Failure, failureFromRecord } from '../../common/base/failure.ts';
+import { failureFromRecord } from '../../common/base/failure.ts';
 import { ownModule } from '../../common/base/source-program.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { officeReplySchema, type OfficeReply, type OfficeWork } from '../../common/schemas/study/office-work.ts';
 import type { Fork } from './enclave-process.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
@@ -34,9 +35,7 @@ export function startOfficeWork(work: OfficeWork, fork: Fork, onOutput: (line: s
       if (data.kind !== 'failed') return resolve(data);
       reject(failureFromRecord(data.failure));
     });
-    child.onExit(() =>
-      reject(new Failure('engine-failed', 'The study office’s process stopped unexpectedly. Try again.')),
-    );
+    child.onExit(() => reject(failureFor('engine-failed', 'officeProcessStopped')));
   });
   child.send(work);
   const stop = async (): Promise<void> => {

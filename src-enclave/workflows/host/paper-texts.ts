@@ -4,9 +4,10 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, whileDoing } from '../../common/base/failure.ts';
+import { whileDoing } from '../../common/base/failure.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { PaperEdit, PaperTexts } from '../../common/schemas/results/paper.ts';
 
 /** Any field name is accepted, so that the fields of a later release survive an edit in this one. */
@@ -23,10 +24,7 @@ export const encodePaperTexts = (texts: PaperTexts): string => `${JSON.stringify
 export function decodePaperTexts(json: string): PaperTexts {
   const parsed = fileSchema.safeParse(jsonOrNull(json));
   if (parsed.success) return parsed.data.texts;
-  throw new Failure(
-    'run-invalid',
-    `The report’s texts (${paperTextsFile}) are damaged. Restore the file from a backup, or delete it to start again.`,
-  );
+  throw failureFor('run-invalid', 'reportTextsDamaged', { file: paperTextsFile });
 }
 
 export function withEdit(texts: PaperTexts, { field, text }: PaperEdit): PaperTexts {

@@ -2,7 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
+import { asFailure, hasCode } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Saved } from '../../common/ipc/app-records.ts';
 
 const numbered = (name: string, number: number): string => (number === 1 ? name : `${name}-${number}`);
@@ -34,9 +35,6 @@ export async function underFreeName(
 }
 
 export function savingFailure(error: unknown): unknown {
-  if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-    return new Failure('option-invalid', 'The destination folder no longer exists. Choose another folder.', {
-      cause: error,
-    });
+  if (hasCode(error, 'ENOENT', 'ENOTDIR')) return failureFor('option-invalid', 'destinationGone', {}, { cause: error });
   return asFailure(error, 'saving', 'try again');
 }

@@ -1,7 +1,7 @@
 // Reads `--meanings` and decides which descriptions a head starts from (training/head-first/described-head.ts).
 // `train`, `simulate` and `study` all set the initial adapter here, so a server needs to know only which labels are described.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { acceptsDescriptions } from '../../common/schemas/dp/noise-costs.ts';
@@ -27,10 +27,10 @@ export function meaningsOf(text: string, labels: readonly string[]): Record<stri
       const [label = '', ...rest] = part.split('=');
       const meaning = rest.join('=').trim();
       if (labels.includes(label.trim()) && meaning !== '') return [label.trim(), meaning];
-      throw new Failure(
-        'option-invalid',
-        `--meanings must be LABEL=DESCRIPTION pairs separated by semicolons, not “${part.trim()}”. The labels are ${labels.join(', ') || 'not specified'}.`,
-      );
+      throw failureFor('option-invalid', 'descriptionsMalformed', {
+        part: part.trim(),
+        labels: labels.join(', ') || phrase('labelsUnspecified'),
+      });
     }),
   );
 }
@@ -108,8 +108,5 @@ export async function startRunFromDescriptions(
   const isEarlier = saved !== null && recorded === undefined;
   const described = await startFromDescriptions(meaningsOf(options.meanings, start.recipe.labels), start, isEarlier);
   if (described !== null) return described;
-  throw new Failure(
-    'option-invalid',
-    `--meanings initialises a new classification head. It needs --task classification or multi-label, an encoder, and a description of the positive label. With --epsilon it needs --adapter head, which is then the default. Without --epsilon, it is limited to ${maxDenseLabels} labels.`,
-  );
+  throw failureFor('option-invalid', 'descriptionsUnusable', { limit: maxDenseLabels });
 }

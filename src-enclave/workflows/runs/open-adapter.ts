@@ -3,8 +3,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { Failure, orFail } from '../../common/base/failure.ts';
+import { orFail } from '../../common/base/failure.ts';
 import { expectDefined } from '../../common/base/expect.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { splitParameters } from '../../ml/engine/parameter-layout.ts';
 import { foldedModelOf, loadAdapter, readSidecar, type LoadedAdapter } from '../../ml/model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
@@ -46,16 +47,13 @@ const baseModelSchema = z.looseObject({
 function namedBaseModel(folder: string): string {
   const file = ['adapter_config.json', 'cloister.json'].find((name) => existsSync(join(folder, name)));
   if (file === undefined) return generalModel;
-  const named = orFail('adapter-invalid', `${file} in ${folder} is damaged. Export the adapter again.`, () =>
+  const named = orFail('adapter-invalid', failureMessage('adapterFileDamaged', { file, folder }), () =>
     baseModelSchema.parse(JSON.parse(readFileSync(join(folder, file), 'utf8'))),
   );
   const name = named.base_model_name_or_path ?? named.baseModel;
   if (name !== null && name !== undefined) return name;
   if (existsSync(join(folder, 'cloister.json'))) return generalModel;
-  throw new Failure(
-    'adapter-invalid',
-    'The adapter does not name its base model. Specify the base model with --model.',
-  );
+  throw failureFor('adapter-invalid', 'baseModelUnnamed');
 }
 
 /**
@@ -88,7 +86,7 @@ export type InferenceModel = Pick<LoadedAdapter, 'definition' | 'parameters' | '
 export async function openInferenceModel(options: EvaluateChoice): Promise<InferenceModel> {
   const { adapter, model, task, schema = null } = options;
   if (schema !== null && (adapter !== null || (task !== undefined && !hasFields(task))))
-    throw new Failure('option-invalid', '--schema needs the task fields and a generative --model without --adapter.');
+    throw failureFor('option-invalid', 'schemaWithAdapter');
   const choice = { schema: schema ?? undefined, label: options.label ?? undefined, isUntrained: true };
   const form =
     schema === null ? null : (await (await import('../../data/forms/read-form.ts')).readForm(choice, null)).form;
@@ -109,10 +107,7 @@ export async function openInferenceModel(options: EvaluateChoice): Promise<Infer
   }
   if (form !== null || (task !== undefined && hasFields(task))) {
     checkpoint.close();
-    throw new Failure(
-      'model-unsupported',
-      'Without an adapter, structured extraction needs a generative model and a form. Pass both --model and --schema, or pass --adapter.',
-    );
+    throw failureFor('model-unsupported', 'extractionNeedsForm');
   }
   const published =
     task === undefined || supports(task, 'published-classifier') ? publishedClassifier(checkpoint) : null;
@@ -122,10 +117,7 @@ export async function openInferenceModel(options: EvaluateChoice): Promise<Infer
   }
   if (published === null) {
     checkpoint.close();
-    throw new Failure(
-      'model-unsupported',
-      `The model ${checkpoint.name} has no classification head. Use --adapter to specify an adapter that was trained on this model.`,
-    );
+    throw failureFor('model-unsupported', 'modelWithoutHead', { name: checkpoint.name });
   }
   const classifying = new ModelDefinition(checkpoint.config, { kind: 'head' }, published.head);
   return { ...answering(classifying), sidecar: null, decision: null, checkpoint, published };
@@ -139,24 +131,14 @@ export async function openAdapter(
   options: Omit<ModelChoice, 'adapter'> & { readonly adapter: string },
 ): Promise<LoadedAdapter & { readonly checkpoint: Checkpoint }> {
   const folder = adapterFolder(options.adapter);
-  if (!existsSync(folder))
-    throw new Failure(
-      'adapter-invalid',
-      `No adapter was found at ${options.adapter}. Specify a run folder or an adapter folder.`,
-    );
+  if (!existsSync(folder)) throw failureFor('adapter-invalid', 'adapterNotFound', { path: options.adapter });
   if (existsSync(join(folder, 'study.json')))
-    throw new Failure(
-      'adapter-invalid',
-      `${options.adapter} is a study folder without an adapter: either no round is complete yet, or the server keeps the model. A model on the server cannot process files. Query it one text at a time with cloister ask.`,
-    );
+    throw failureFor('adapter-invalid', 'studyFolderWithoutAdapter', { path: options.adapter });
   const model = await baseModelOf(folder, options.model, options.storeRoot);
   const checkpoint = forQuestion(await openNamedModel(options.storeRoot, model, options.weights), readSidecar(folder));
   const loaded = loadAdapter(folder, checkpoint.config, checkpoint.weights);
   if (loaded.sidecar && loaded.sidecar.baseModelSha256 !== checkpoint.sha256()) {
-    throw new Failure(
-      'adapter-mismatch',
-      `The adapter was trained on different weights from those of ${checkpoint.name}. Specify its original base model with --model.`,
-    );
+    throw failureFor('adapter-mismatch', 'otherBaseWeights', { name: checkpoint.name });
   }
   return { ...loaded, checkpoint: { ...checkpoint, weights: withChangedTensors(checkpoint.weights, loaded.changed) } };
 }

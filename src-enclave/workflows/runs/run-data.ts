@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../../common/base/expect.ts';
 import { assetPath } from '../../common/base/assets.ts';
-import { Failure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { ReadingReport } from '../../data/rows/label-summary.ts';
 import { matchLabels } from '../../data/rows/match-labels.ts';
@@ -51,11 +50,7 @@ export async function loadSample(
 
 function sampleFor({ task, sample: chosen }: FileChoices): SampleName {
   const sample = sampleOfTask(task, chosen);
-  if (sample === null)
-    throw new Failure(
-      'option-invalid',
-      `There is no built-in sample for the task ${task}. Specify a file with --data.`,
-    );
+  if (sample === null) throw failureFor('option-invalid', 'noSampleForTask', { task });
   return sample;
 }
 
@@ -205,18 +200,13 @@ export async function loadChosenData(
   const { data, seed } = choices;
   if (data === null) {
     if (choices.patientLevel) throw failureFor('option-invalid', 'patientIdsNeeded');
-    if (choices.isOfFormerSample === true)
-      throw new Failure(
-        'sample-gone',
-        `This run was started on ${formerSampleFile}, a sample that is no longer included with Cloister. To resume, pass that file with --data (it is in assets/data of the earlier version, and its split file must be next to it), or start a new run.`,
-      );
+    if (choices.isOfFormerSample === true) throw failureFor('sample-gone', 'formerSample', { file: formerSampleFile });
     // The labels of the sample pairs are matched by position, whatever names an adapter gives to its two labels.
     const named = choices.task === samples.pairs.task ? undefined : labels;
     return await loadSample(sampleFor(choices), { labels: named, isForEvaluation }, choices.isOfFormerLetters);
   }
   expectFilesAllowed();
-  if (choices.text === null)
-    throw new Failure('option-invalid', 'This run was started on a built-in sample. Remove --data to resume it.');
+  if (choices.text === null) throw failureFor('option-invalid', 'runOfSample');
   const options: DatasetOptions = {
     path: data,
     reading: {

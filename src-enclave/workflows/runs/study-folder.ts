@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure, hasCode, orFail } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { jsonOrNull, parseJsonBytes } from '../../common/base/json.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';
@@ -114,8 +114,7 @@ export class StudyFolder {
 
   /** @throws Failure data-folder-in-use if a study process still has the folder open after this wait. */
   async expectUnused(patienceMs: number): Promise<void> {
-    const inUse =
-      'Another program is already using this folder to take part in the study. Pause the study in the app, or stop cloister join or its service.';
+    const inUse = failureMessage('studyJoinedElsewhere');
     if (existsSync(this.path)) (await takeFolder(this.path, inUse, patienceMs)).release();
   }
 
@@ -189,7 +188,7 @@ export class StudyFolder {
   async #parse<T>(name: string, schema: z.ZodType<T>): Promise<T | null> {
     const bytes = await this.#read(name);
     if (bytes === null) return null;
-    return orFail('study-invalid', `The study’s file ${name} is damaged. Restore it from a backup.`, () =>
+    return orFail('study-invalid', failureMessage('studyPartDamaged', { name }), () =>
       schema.parse(parseJsonBytes(bytes)),
     );
   }

@@ -18,7 +18,7 @@ import {
 } from '../../security/attestation/policy-software.ts';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { orFail, whileDoing } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
 import { ownRelease, type Release } from '../../common/base/release.ts';
 import type { CheckedInvitation } from '../../security/channel/invitation.ts';
@@ -44,7 +44,7 @@ const policyIn = async (folder: string, invited: Invited): Promise<Buffer> =>
 async function isApproved(folder: string, policy: Uint8Array): Promise<boolean> {
   const text = await readTextIfThere(join(folder, approvalFile));
   if (text === null) return true;
-  const damaged = `This study’s ${approvalFile} is damaged. Restore the file from a backup.`;
+  const damaged = failureMessage('softwareApprovalDamaged', { file: approvalFile });
   const approved = orFail('study-invalid', damaged, () => softwareSchema.parse(JSON.parse(text)));
   return isWithin(softwareOfPolicy(policy), approved);
 }

@@ -1,7 +1,7 @@
 // Implements `cloister train`, in which one hospital trains an adapter on its own data.
 
 import { join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import type { OpenDatasets } from '../../data/registry/dataset-access.ts';
@@ -156,10 +156,7 @@ export async function* train(
   const options = withResolved(asked, prepared.recipe);
   if (options.patience > 0 && prepared.texts.validation.length === 0) {
     await prepared.dispose();
-    throw new Failure(
-      'option-invalid',
-      '--patience needs a validation set. Use a split that has one, such as --split 80/10/10.',
-    );
+    throw failureFor('option-invalid', 'earlyStoppingNeedsValidation');
   }
   const context = await RunContext.open(prepared, options, resumed, { ...handles, signal, pausePoint });
   try {

@@ -3,7 +3,7 @@
 import { systemClock as clock } from '../../common/base/clock.ts';
 import { sha256OfJson } from '../../common/base/digest.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { splitParameters } from '../../ml/engine/parameter-layout.ts';
 import { openCoordinator, type AnyCoordinator } from '../../federation/coordinators/open-coordinator.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
@@ -41,11 +41,7 @@ export function runCoordinator(
     rule?.server !== undefined ||
     rule?.secure ||
     rule?.adjustsLosses;
-  if (saved === null && completed > 0 && hasMemory)
-    throw new Failure(
-      'run-invalid',
-      'This run’s hospitals are separate processes, which cannot be started from here. Resume the run with cloister simulate --resume.',
-    );
+  if (saved === null && completed > 0 && hasMemory) throw failureFor('run-invalid', 'processesUnavailable');
   const options = {
     participants,
     rounds,

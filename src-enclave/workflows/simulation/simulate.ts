@@ -3,7 +3,7 @@
 // be started.
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { serialExecutor } from '../../ml/engine/serial-executor.ts';
@@ -180,9 +180,12 @@ class Simulation {
 function protectionNotes(options: SimulateOptions, hasProcesses: boolean): readonly string[] {
   const { notes = [] } = options.demoDefaults ?? {};
   if (hasProcesses || options.channel !== 'pad') return notes;
-  const reason = 'the hospitals run in one process here, so they have no connections to encrypt';
-  if (isDemoDefault(options, 'channel')) return [...notes, `One-time pads are off: ${reason}.`];
-  throw new Failure('option-invalid', `One-time pads cannot be used: ${reason}. Use cloister simulate instead.`);
+  if (isDemoDefault(options, 'channel'))
+    return [
+      ...notes,
+      'One-time pads are off: the hospitals run in one process here, so they have no connections to encrypt.',
+    ];
+  throw failureFor('option-invalid', 'padsWithoutConnections');
 }
 
 const sharedEngine =

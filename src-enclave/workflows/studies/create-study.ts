@@ -4,7 +4,7 @@
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
 import { serverKeyOf } from '../../security/channel/server-identity.ts';
@@ -62,12 +62,12 @@ export async function resolveStudyRecipe(
 ): Promise<Resolved> {
   const { task, classes } = asked;
   if (!isGenerative(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
-    throw new Failure('option-invalid', '--labels is required. List the study’s labels in order, separated by commas.');
+    throw failureFor('option-invalid', 'studyLabelsNeeded');
   if (classes.length > maxLabels)
-    throw new Failure(
-      'option-invalid',
-      `A study can have at most ${maxLabels} labels, and this one has ${classes.length}. Leave out the rarest, or shorten the codes to their categories.`,
-    );
+    throw failureFor('option-invalid', 'studyLabelsTooMany', {
+      limit: String(maxLabels),
+      labels: String(classes.length),
+    });
   const checkpoint = forQuestion(await openNamedModel(asked.storeRoot, asked.model), asked);
   try {
     expectAskedLayers(asked, checkpoint.config.layers);
@@ -138,12 +138,13 @@ export async function createStudy(
     };
     const terms: StudyTerms = { ...settings, limits: responseLimitsOf(settings) };
     const problem = unattestedProblem(terms);
-    if (problem !== null) throw new Failure('option-invalid', problem);
+    if (problem !== null) throw failureFor('option-invalid', 'unattestedRefused', { problem: terminalOr(problem) });
     const checked = termsSchema.safeParse(terms);
     if (!checked.success)
-      throw new Failure(
+      throw failureFor(
         'option-invalid',
-        `The study’s settings are invalid: ${checked.error.issues.map(({ path, message }) => `${path.join('.')} ${message}`).join('; ')}.`,
+        'studySettingsInvalid',
+        { issues: checked.error.issues.map(({ path, message }) => `${path.join('.')} ${message}`).join('; ') },
         { cause: checked.error },
       );
     if (folder === null) return terms;

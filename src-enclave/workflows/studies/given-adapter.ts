@@ -2,7 +2,7 @@
 // the adapter.
 
 import { basename, resolve } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { plainReading, readingOf, type Reading } from '../../common/options/reading.ts';
 import type { CountTerms } from '../../common/schemas/study/count-terms.ts';
 import type { StudyRecipe } from '../../common/schemas/study/study.ts';
@@ -33,8 +33,7 @@ export async function withGivenFlags<Given extends Flags>(given: Given, storeRoo
   if (typeof validate !== 'string') return given;
   const model = typeof named === 'string' ? named : null;
   const { sidecar } = await factsOf(validate, model, storeRoot);
-  if (sidecar === null && given['task'] === undefined)
-    throw new Failure('option-invalid', 'This adapter does not record its task or labels. Pass --task and --labels.');
+  if (sidecar === null && given['task'] === undefined) throw failureFor('option-invalid', 'adapterWithoutTask');
   const labels = sidecar !== null && sidecar.labels.length > 0 && { labels: sidecar.labels.join(',') };
   const own = sidecar && { task: sidecar.task, ...labels };
   return { ...given, ...own, model: await baseModelOf(adapterFolder(validate), model, storeRoot), together: 'rounds' };
@@ -63,7 +62,7 @@ export async function givenTerms(
   const path = counts.given.name;
   const { sidecar, classes } = await factsOf(path, model, storeRoot);
   if (sidecar === null && classes !== recipe.labels.length)
-    throw new Failure('option-invalid', `This adapter has ${classes} labels. List them in order with --labels.`);
+    throw failureFor('option-invalid', 'adapterLabelsNeeded', { labels: String(classes) });
   const reading: Reading = readingOf(sidecar ?? plainReading);
   return {
     counts: { ...counts, given: { name: basename(resolve(path)), ...(sidecar?.masking && { isMasked: true }) } },

@@ -3,7 +3,7 @@
 // dropped silently.
 
 import { isDeepStrictEqual } from 'node:util';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { defaultPooling } from '../../ml/model/heads/published-classifier.ts';
 import { descriptionsOf, meaningsFlag } from '../../common/schemas/dp/descriptions.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
@@ -91,20 +91,13 @@ function inheritedModel({ model }: EarlierRun['options'], explicit: Flags): stri
 export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: string): Promise<LikeRun> {
   const { plan, options } = run;
   const recipe = recipeOfRun(plan, options);
-  if (plan.adapter.classifier === 'published')
-    throw new Failure(
-      'option-invalid',
-      'This run fine-tuned the classifier that came with its model, but a study always trains a new classifier. Use --like with a simulation, or with a run that used --new-head.',
-    );
+  if (plan.adapter.classifier === 'published') throw failureFor('option-invalid', 'likeRunKeptHead');
   const model = typeof explicit['model'] === 'string' ? explicit['model'] : inheritedModel(options, explicit);
   const checkpoint = await openNamedModel(storeRoot, model);
   try {
     const isSameModel = checkpoint.sha256() === plan.model.sha256;
     if (!isSameModel && explicit['model'] === undefined && model === options.model)
-      throw new Failure(
-        'option-invalid',
-        `The model ${model} on this computer differs from the model that the run used. Restore that model, or choose a model with --model.`,
-      );
+      throw failureFor('option-invalid', 'likeRunModelDiffers', { model });
     const chosen: Flags = { ...optionsOfRun(run, explicit), from: options.from, ...explicit, model };
     const isPrivate = chosen['epsilon'] !== undefined;
     const isSameTask = chosen['task'] === recipe.task;

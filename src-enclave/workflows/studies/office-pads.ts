@@ -5,8 +5,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { copyFile, mkdir, statfs, writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { asFailure, Failure } from '../../common/base/failure.ts';
+import { asFailure, type Failure } from '../../common/base/failure.ts';
 import { move } from '../../common/base/move.ts';
+import { failureFor, quantity } from '../../common/i18n/failure-messages.ts';
 import { movedPadSuffix, officeFolders, sealedSideName } from '../../common/schemas/study/office-work.ts';
 import { invitedDays } from '../../common/schemas/study/invited-days.ts';
 import {
@@ -48,18 +49,13 @@ export type PadFolders = {
 
 /** Returns the path of the operator's file. @throws Failure option-invalid unless the study uses pads and has a server. */
 function expectPadStudy({ path, terms }: OfficeFolder): string {
-  if (terms.channel !== 'pad')
-    throw new Failure('option-invalid', 'This study does not use one-time pads, so it needs no pad books.');
+  if (terms.channel !== 'pad') throw failureFor('option-invalid', 'padsNotUsed');
   const file = join(path, officeFolders.send, terms.id + serverFileSuffix);
   if (existsSync(file)) return file;
-  throw new Failure(
-    'option-invalid',
-    'This study has no server address yet. Invite a hospital first with cloister invite.',
-  );
+  throw failureFor('option-invalid', 'padsBeforeInvitation');
 }
 
-const ofOtherStudy = (folder: string): Failure =>
-  new Failure('run-exists', `${folder} belongs to another study with the same title. Choose another destination.`);
+const ofOtherStudy = (folder: string): Failure => failureFor('run-exists', 'padFolderOfOtherStudy', { folder });
 
 function operatorNotes({ terms }: OfficeFolder, name: string): string {
   const isAttested = !terms.isSimulated && terms.unattested === undefined;
@@ -106,10 +102,10 @@ async function expectRoom(folder: string, sides: number, halfBytes: number): Pro
   const { bavail, bsize } = await statfs(folder);
   const [needed, free] = [sides * 2 * halfBytes, bavail * bsize];
   if (needed <= free) return;
-  throw new Failure(
-    'disk-full',
-    `These pad books take ${formatBytes(needed)}, but only ${formatBytes(free)} are free. Choose a smaller size, fewer hospitals or another drive.`,
-  );
+  throw failureFor('disk-full', 'padsDoNotFit', {
+    needed: quantity(formatBytes(needed)),
+    free: quantity(formatBytes(free)),
+  });
 }
 
 /** Gives each hospital a further book. Its earlier ones stay valid. @throws Failure option-invalid, run-exists, disk-full, no-permission. */
@@ -120,10 +116,7 @@ export async function issuePadFolders(order: PadOrder): Promise<PadFolders> {
   expectPadStudy(office);
   for (const hospital of hospitals) expectInvitable(office.terms, hospital);
   if (isUnder(resolve(target), (place) => place === resolve(office.path)))
-    throw new Failure(
-      'option-invalid',
-      'Choose a destination outside the study’s folder. That folder is backed up, and a hospital’s pad book must never be.',
-    );
+    throw failureFor('option-invalid', 'padsInStudyFolder');
   try {
     const kept = join(office.path, officeFolders.pads);
     for (const folder of [kept, target]) await mkdir(folder, { recursive: true, mode: 0o700 });

@@ -3,7 +3,7 @@
 
 import { rmdir } from 'node:fs/promises';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { makeNewFolder } from '../../common/base/new-folder.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { keepParentLineage } from '../runs/provenance/office-lineage.ts';
@@ -27,11 +27,7 @@ export async function releaseToStudy(
   { folder, terms, write }: NewStudy,
   options: StudyRelease | undefined,
 ): Promise<void> {
-  if (options === undefined)
-    throw new Failure(
-      'not-permitted',
-      'A study that shares an existing adapter must be recorded as an export in the audit log. Create the study with cloister study.',
-    );
+  if (options === undefined) throw failureFor('not-permitted', 'adapterStudyNotLogged');
   const { records, warn } = options;
   const isContinued = terms.counts?.given === undefined;
   const request = { adapter, format: isContinued ? 'study-from' : 'study-validate', study: terms.id };

@@ -5,15 +5,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../../src-enclave/common/base/atomic-file.ts';
-import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { nameFailure } from '../../../src-enclave/common/i18n/name-failure.ts';
 import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
 import { everyoneIn } from '../../../src-enclave/common/schemas/study/count-terms.ts';
-import {
-  describeNameProblem,
-  identifierOf,
-  nameProblem,
-  tidyName,
-} from '../../../src-enclave/common/schemas/study/real-names.ts';
+import { identifierOf, nameProblem, tidyName } from '../../../src-enclave/common/schemas/study/real-names.ts';
 import { hospitalNameIn } from '../../../src-enclave/common/i18n/hospital-names.ts';
 
 type Names = Readonly<Record<string, string>>;
@@ -46,6 +41,6 @@ export function invitedHospital(
   const known = ids.find((id) => name === id || name === hospitalNameIn(record, id));
   if (known !== undefined) return { hospital: known };
   const problem = nameProblem([...ids.map((id) => hospitalNameIn(record, id)), name]);
-  if (problem !== null) throw new Failure('option-invalid', `${describeNameProblem(problem)}.`);
+  if (problem !== null) throw nameFailure(problem);
   return { hospital: identifierOf(name), newName: name };
 }

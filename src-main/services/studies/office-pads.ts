@@ -4,7 +4,7 @@
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
-import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import { createSerialQueue } from '../../../src-enclave/common/base/serial-queue.ts';
 import { runOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
 import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
@@ -51,11 +51,7 @@ export function padCalls({ shell, dataRoot, onOutput }: Surroundings, find: (id:
     makePads: async ({ id, hospitals, megabytes, isOwn }) => {
       const { folder, record } = await find(id);
       const invited = new Set((await booksOf({ folder, record })).map(({ hospital }) => hospital));
-      if (!hospitals.every((hospital) => invited.has(hospital)))
-        throw new Failure(
-          'option-invalid',
-          'This hospital needs no pad book for this study. Choose one from the list.',
-        );
+      if (!hospitals.every((hospital) => invited.has(hospital))) throw failureFor('option-invalid', 'padNotNeeded');
       const ownShelf = isOwn ? dataFolders(dataRoot).pads : undefined;
       const servesHere = record.serving !== null;
       const target = (servesHere ? ownShelf : undefined) ?? (await shell.chooseSaveFolder());
@@ -72,10 +68,9 @@ export function padCalls({ shell, dataRoot, onOutput }: Surroundings, find: (id:
     },
     movePads: async ({ id }) => {
       const { folder, record } = await find(id);
-      if (record.serving !== null)
-        throw new Failure('option-invalid', 'The server on this computer needs these pad books. Stop it first.');
+      if (record.serving !== null) throw failureFor('option-invalid', 'padsNeededByServer');
       if (!(await booksOf({ folder, record })).some(({ state }) => state === 'here'))
-        throw new Failure('option-invalid', 'There is no pad book to move. Create one first.');
+        throw failureFor('option-invalid', 'padsNotCreated');
       const target = await shell.chooseSaveFolder();
       return target === null ? null : await save({ kind: 'move-pads', folder, target });
     },

@@ -5,7 +5,8 @@ import { createHash } from 'node:crypto';
 import { cp, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
-import { asFailure, Failure } from '../../../src-enclave/common/base/failure.ts';
+import { asFailure, failureFromRecord, type Failure } from '../../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import { startHospital, type HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
 import type { SealedClass } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import type { OfficeNews, OfficeOrder, OfficeTask } from '../../../src-enclave/common/schemas/study/office.ts';
@@ -101,19 +102,14 @@ export class OfficeRuns {
     const { offices } = dataFolders(this.#options.dataRoot);
     const folder = resolve(offices, freeName(offices, slugOf(form.title) || 'study', ''));
     const made = await this.draft(form, folder);
-    if ('problem' in made)
-      throw new Failure(
-        'option-invalid',
-        `The study form is invalid (${made.problem.code}). Correct the form and review the terms again.`,
-      );
+    if ('problem' in made) throw failureFor('option-invalid', 'studyFormInvalid', { problem: made.problem.code });
     if (form.serving === 'here') await this.#add(folder).server.setWanted(true);
     return await this.open(folder);
   }
 
   async serve(id: string, isOn: boolean): Promise<void> {
     const office = await this.#find(id);
-    if (isOn && office.record.study?.canServe !== true)
-      throw new Failure('option-invalid', 'An operator must run this study’s server with cloister serve.');
+    if (isOn && office.record.study?.canServe !== true) throw failureFor('option-invalid', 'serverNeedsOperator');
     await office.server.setWanted(isOn);
     if (!isOn || office.record.state === 'over') return;
     // The office process is restarted so that it connects now rather than at its next retry.
@@ -127,7 +123,7 @@ export class OfficeRuns {
   async fileToSend(id: string, file: string): Promise<string> {
     const { folder } = await this.#find(id);
     if ((await filesIn(folder)).includes(file)) return join(folder, officeFolders.send, file);
-    throw new Failure('option-invalid', `The study’s folder does not contain ${file}. Create a new invitation.`);
+    throw failureFor('option-invalid', 'invitationFileMissing', { file });
   }
 
   /** Copies the requested file or folder into `target`, under a name that is not yet taken. */
@@ -171,8 +167,8 @@ export class OfficeRuns {
     if (record.study === null) {
       this.#offices.delete(record.id);
       this.#options.onRemoved(record.id);
-      const { detail = 'This folder does not contain a study.', sentence } = record.failure ?? {};
-      throw new Failure('study-invalid', detail, { sentence });
+      if (record.failure === null) throw failureFor('study-invalid', 'notAStudyFolder');
+      throw failureFromRecord({ ...record.failure, code: 'study-invalid' });
     }
     await rememberOffice(this.#options.dataRoot, office.folder);
     return record;
@@ -204,8 +200,7 @@ export class OfficeRuns {
 
   async renewPolicy(id: string, path: string): Promise<void> {
     const { size } = await stat(path);
-    if (size > maxPolicyBytes)
-      throw new Failure('option-invalid', 'This file is too large to be an attestation policy.');
+    if (size > maxPolicyBytes) throw failureFor('option-invalid', 'policyTooLarge');
     await this.#order(await this.#find(id), { kind: 'policy', renewal: await readFile(path, 'utf8') });
   }
 
@@ -292,7 +287,7 @@ export class OfficeRuns {
     await this.#loaded;
     const office = this.#offices.get(id);
     if (office !== undefined) return office;
-    throw new Failure('study-invalid', 'This study is no longer in the list. Open its folder again.');
+    throw failureFor('study-invalid', 'officeStudyGone');
   }
 
   async #restart(office: Office): Promise<void> {
@@ -368,7 +363,7 @@ export class OfficeRuns {
       case 'carried-out':
         return office.asked.shift()?.resolve();
       case 'refused':
-        return office.asked.shift()?.reject(new Failure(news.code, news.reason));
+        return office.asked.shift()?.reject(failureFor(news.code, 'serverReported', { reason: news.reason }));
       case 'saved':
       case 'reported':
       case 'invited':
@@ -410,5 +405,4 @@ async function filesIn(folder: string): Promise<string[]> {
   return names.filter((name) => /\.cloister-(?:study|server)$/.test(name)).toSorted();
 }
 
-const unreachable = (): Failure =>
-  new Failure('server-unreachable', 'The study’s server is not responding. Try again later.');
+const unreachable = (): Failure => failureFor('server-unreachable', 'serverSilent');

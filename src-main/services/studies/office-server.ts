@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../../src-enclave/common/base/atomic-file.ts';
-import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import type { OfficeProcess } from '../../../src-enclave/workflows/host/office-host.ts';
 import type { FailureRecord } from '../../../src-enclave/common/schemas/results/run-record.ts';
 import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
@@ -52,9 +52,7 @@ export class OfficeServer {
       return await running.stop();
     }
     if (this.#process === running) onChanged({ state: 'listening', failure: null });
-    void running.ended.then(() =>
-      fail(new Failure('engine-failed', 'The study’s server stopped unexpectedly. Its saved state is intact.')),
-    );
+    void running.ended.then(() => fail(failureFor('engine-failed', 'serverStopped')));
   }
 
   /** Stops the server until `resume` is called or the app is restarted. */

@@ -1,7 +1,8 @@
 // Runs follow-up tasks, for which a finished study's process is started again: querying the model that the server hosts, or comparing with
 // local-only training. Each study runs one at a time, and errors are thrown to the caller.
 
-import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { cancellation } from '../../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import type { HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
 import type { ServerAnswer } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import type { StudyAnswer } from '../../../src-enclave/common/schemas/study/study-record.ts';
@@ -15,19 +16,14 @@ type Start = (onAnswer?: (answer: ServerAnswer) => void) => HospitalProcess;
 /** @throws Failure run-busy, cancelled, or the failure that the process reports. */
 async function runFollowUpTask(study: Study, errand: FollowUpTask, start: () => HospitalProcess): Promise<void> {
   if (study.errand !== null)
-    throw new Failure(
-      'run-busy',
-      study.errand.asks === undefined
-        ? 'A comparison is already running for this study. Wait for it to finish, or stop it.'
-        : 'The model is still responding to another query from this hospital. Wait for it to finish, or stop it.',
-    );
+    throw failureFor('run-busy', study.errand.asks === undefined ? 'comparisonRunning' : 'queryRunning');
   study.errand = errand;
   try {
     // The process that did the training may still be shutting down.
     await study.over;
     const running = start();
     await running.ended;
-    if (running.wasStopped) throw new Failure('cancelled', 'Stopped on request.');
+    if (running.wasStopped) throw cancellation();
   } finally {
     await study.over;
     study.errand = null;
@@ -45,10 +41,7 @@ export async function askModel(
   onAnswer: (answer: StudyAnswer) => void,
 ): Promise<StudyAnswer> {
   if (!decodeTerms(study.record.terms).keepsModel || stateOf(study) !== 'finished')
-    throw new Failure(
-      'option-invalid',
-      'You can query a study’s model only if the study has finished and its server hosts the model.',
-    );
+    throw failureFor('option-invalid', 'queryUnavailable');
   let answer: StudyAnswer = { text: '', classes: null, others: 0 };
   await runFollowUpTask(study, { asks }, () =>
     start((told) => {
@@ -62,9 +55,6 @@ export async function askModel(
 /** @throws Failure option-invalid, or as for `runFollowUpTask`. */
 export async function compareWithLocalOnly(study: Study, start: Start): Promise<void> {
   if (decodeTerms(study.record.terms).keepsModel || stateOf(study) !== 'finished')
-    throw new Failure(
-      'option-invalid',
-      'A comparison is possible only if the study has finished and the hospitals have received its model.',
-    );
+    throw failureFor('option-invalid', 'comparisonUnavailable');
   await runFollowUpTask(study, { compares: true }, start);
 }

@@ -3,6 +3,7 @@
 
 import { availableParallelism } from 'node:os';
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import {
   HospitalKilled,
   startHospital,
@@ -255,13 +256,9 @@ export class StudyRuns {
 
   #find(id: string): Study {
     const study = this.#studies.get(id);
-    if (study?.isElsewhere === true)
-      throw new Failure(
-        'data-folder-in-use',
-        'cloister join is running this study. Stop that command or its service first.',
-      );
+    if (study?.isElsewhere === true) throw failureFor('data-folder-in-use', 'studyRunByCommandLine');
     if (study !== undefined) return study;
-    throw new Failure('study-invalid', 'This study is no longer on this computer. Open its invitation again.');
+    throw failureFor('study-invalid', 'studyGone');
   }
 
   #start(study: Study, onAnswer: (answer: ServerAnswer) => void = () => {}): HospitalProcess {

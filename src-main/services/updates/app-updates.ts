@@ -2,6 +2,7 @@
 // only when the user asks, and does none of this during a run.
 
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Updates } from '../../contract/updates.ts';
 import { releaseSource, UpdateFailure } from './release-source.ts';
@@ -141,5 +142,4 @@ export class AppUpdates {
   }
 }
 
-const busy = (): Failure =>
-  new Failure('run-busy', 'Cloister cannot update during a run. Try again when the run has ended.');
+const busy = (): Failure => failureFor('run-busy', 'updateDuringRun');

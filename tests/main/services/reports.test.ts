@@ -8,15 +8,14 @@ describe('what is said of an error', () => {
   it.each([
     new Failure('disk-full', 'The disk is full while writing /home/jane/planted/settings.json. Free some space.'),
     new Failure('no-permission', String.raw`No permission while writing C:\Users\planted\x.`),
-    new Failure('option-invalid', String.raw`The folder \\server\planted is gone.`),
-    new Failure('option-invalid', 'Cannot use "~/planted".'),
-    new Failure('option-invalid', 'Under My planted folder, nothing.'),
-    new Failure('disk-full', 'Free some space and run the planted command with --resume.'),
-    new RemoteFailure('model-corrupt', 'The file (/data/planted) ends early.'),
+    new Failure('option-invalid', String.raw`The folder \\planted\runs is gone.`),
+    new Failure('option-invalid', 'Cannot use "~/planted/runs".'),
+    new Failure('option-invalid', 'Under /My planted folder/runs, nothing.'),
+    new RemoteFailure('model-corrupt', 'The file (/planted/model.gguf) ends early.'),
     new TypeError('cannot read the planted record'),
     'planted',
   ])('reveals nothing: %s', (error) => {
-    const { code, detail } = describeFailure(error, ['My planted folder']);
+    const { code, detail } = describeFailure(error, ['/My planted folder']);
     expect(detail).not.toContain('planted');
     expect(detail).toMatch(/^[A-Z].*\.$/);
     expect(code).toMatch(/^[a-z-]+$/);
@@ -25,6 +24,7 @@ describe('what is said of an error', () => {
   it.each([
     new Failure('hub-missing', 'The hub has no model org/name. Check the name on https://huggingface.co/org/name.'),
     new RemoteFailure('run-busy', 'A run is under way. Pause or stop it, or wait until it ends.'),
+    new Failure('disk-full', 'Free some space and run the same command with --resume.'),
     new Failure('disk-full', 'Downloading org/name needs 4.9 GB and the disk has 1.0 GB free.'),
   ])('is its own sentence where that reveals nothing: %s', (error) => {
     expect(describeFailure(error, ['/data'])).toEqual({ code: error.code, detail: error.message });

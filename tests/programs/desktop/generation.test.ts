@@ -6,6 +6,7 @@ import { chat } from '../../../src-enclave/programs/desktop/models/chat.ts';
 import { expectGenerative, tuningEstimate } from '../../../src-enclave/programs/desktop/runs/estimate-tuning.ts';
 import { LossCurve } from '../../../src-enclave/programs/desktop/runs/loss-curve.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { recordOfFailure, type Failure } from '../../../src-enclave/common/base/failure.ts';
 import { unfitModelOf } from '../../../src-enclave/common/schemas/results/unfit-model.ts';
 import { expectMemory } from '../../../src-enclave/workflows/runs/plan/memory-check.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
@@ -66,7 +67,12 @@ it('finds too little memory before the run, and recognises the run’s own refus
   expect(needed(16e9)).toBeLessThan(16e9);
   await expect(async () =>
     expectMemory(checkpoint, session.definition, [], 'float32', { memory: 1e8 }),
-  ).rejects.toSatisfy(({ message }: Error) => unfitModelOf({ code: 'option-invalid', detail: message }) === 'memory');
+  ).rejects.toSatisfy((error: Failure) =>
+    // Earlier releases stored the message without its sentence.
+    [recordOfFailure(error), { code: error.code, detail: error.message }].every(
+      (record) => unfitModelOf(record) === 'memory',
+    ),
+  );
   await expect(expectGenerative(temporaryFolder(), checkpoint.path)).rejects.toMatchObject({ code: 'model-missing' });
 });
 

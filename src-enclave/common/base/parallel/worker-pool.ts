@@ -4,7 +4,7 @@
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { Failure, failureFromRecord } from '../failure.ts';
+import { Failure, failureFromRecord, translatable } from '../failure.ts';
 import { memoryBytes } from '../memory.ts';
 import { ownModule, sourceOptions } from '../source-program.ts';
 import type { WorkerReply, WorkerRequest } from './job.ts';
@@ -42,8 +42,10 @@ export class RowWorker {
 
   #fail(cause?: unknown): void {
     this.hasFailed = true;
-    const message =
-      'A worker thread stopped unexpectedly, possibly for lack of memory. Close other programs, and try again.';
+    const message = translatable(
+      'A worker thread stopped unexpectedly, possibly for lack of memory. Close other programs, and try again.',
+      'workerStopped',
+    );
     for (const settle of this.#waiting.splice(0)) settle({ error: new Failure('engine-failed', message, { cause }) });
   }
 

@@ -59,7 +59,7 @@ export const rowFailures = {
   vectorNames:
     'Die Spalte „{{column}}“ enthält Multi-Hot-Vektoren mit {{positions}} Positionen, aber es sind {{names}} Labels genannt. Nennen Sie der Reihe nach ein Label je Position.',
   vectorLength:
-    '{{place}} hat in der Spalte „{{column}}“ nicht {{positions}} Positionen wie die anderen Multi-Hot-Vektoren. Jede Zeile braucht einen Wert je Label.',
+    '{{place}} hat in der Spalte „{{column}}“ nicht {{positions}} Positionen wie die anderen Multi-Hot-Vektoren. Geben Sie jeder Zeile einen Wert je Label.',
   notYesOrNo:
     '{{place}} hat in der Spalte „{{column}}“ einen anderen Wert als ja oder nein. Tragen Sie 1 ein, wenn das Label zutrifft, und sonst 0 oder nichts.',
   columnMissing: '{{name}} hat keine Spalte „{{column}}“. Die Spalten heißen: {{columns}}.',

@@ -49,8 +49,6 @@ export const runFailures = {
   padEmpty: 'Dieses Schlüsselbuch ist aufgebraucht. Bitten Sie die Studienleitung um ein neues.',
   padMissing:
     'Der Ordner dieses Schlüsselbuchs wurde nicht gefunden. Schließen Sie seinen Datenträger an und prüfen Sie erneut.',
-  padDamaged:
-    'Dieses Schlüsselbuch ist beschädigt oder unvollständig. Vernichten Sie beide Hälften und erstellen Sie ein neues.',
   padCloned:
     'Dieses Schlüsselbuch liegt in zwei Ordnern, daher könnten seine One-Time-Pads zweimal verwendet werden. Vernichten Sie eine Kopie und prüfen Sie erneut.',
   studyNotEnded: 'Diese Studie ist noch nicht beendet. Erstellen Sie den Bericht nach ihrem Ende.',
@@ -208,6 +206,6 @@ export const runFailures = {
   enclaveBug:
     'Im Datenprozess von Cloister (der Enklave) ist ein interner Fehler aufgetreten. Das ist ein Programmfehler. Es wurden keine Daten gesendet.',
   both: '{{first}} {{second}}',
-  englishOnly: '{{value}}',
+
   terminalOnly: '{{value}}',
 };

@@ -1,14 +1,21 @@
 // Assembles the English error messages. ../failure-messages.ts builds failures from them.
 
 import { acceleratorFailures } from './accelerator-failures.ts';
+import { adapterFailures } from './adapter-failures.ts';
 import { backupFailures } from './backup-failures.ts';
+import { consentReadingFailures } from './consent-reading-failures.ts';
+import { hospitalFailures } from './hospital-failures.ts';
+import { hubFailures } from './hub-failures.ts';
+import { officeFailures } from './office-failures.ts';
 import { registryFailures } from './registry-failures.ts';
 import { reviewFailures } from './review-failures.ts';
 import { rowFailures } from './row-failures.ts';
-import { consentReadingFailures } from './consent-reading-failures.ts';
 import { runFailures } from './run-failures.ts';
+import { sharedFailures } from './shared-failures.ts';
 import { sourceFailures } from './source-failures.ts';
+import { storageFailures } from './storage-failures.ts';
 import { tfjsFailures } from './tfjs-failures.ts';
+import { trainingFailures } from './training-failures.ts';
 
 export const failures = {
   ...sourceFailures,
@@ -20,4 +27,11 @@ export const failures = {
   ...acceleratorFailures,
   ...backupFailures,
   ...tfjsFailures,
+  ...adapterFailures,
+  ...trainingFailures,
+  ...hubFailures,
+  ...storageFailures,
+  ...hospitalFailures,
+  ...officeFailures,
+  ...sharedFailures,
 };

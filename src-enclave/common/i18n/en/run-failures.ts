@@ -43,7 +43,6 @@ export const runFailures = {
   notAPadBook: 'This folder contains no pad book. Choose the folder that contains book.json and pad.bin.',
   padEmpty: 'This pad book is used up. Ask the study office for a new pad book.',
   padMissing: 'The folder of this pad book was not found. Connect its drive and check again.',
-  padDamaged: 'This pad book is damaged or incomplete. Destroy (burn) both halves and create a new pad book.',
   padCloned:
     'This pad book exists in two folders, so its one-time pads could be used twice. Destroy (burn) one copy and check again.',
   studyNotEnded: 'This study has not ended yet. Write the report when it has ended.',
@@ -209,6 +208,6 @@ export const runFailures = {
   enclaveBug:
     'An internal error occurred in Cloister’s data process (the enclave). This is a bug in Cloister. No data was sent anywhere.',
   both: '{{first}} {{second}}',
-  englishOnly: '{{value}}',
+
   terminalOnly: '{{value}}',
 } as const;

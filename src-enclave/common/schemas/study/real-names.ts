@@ -5,7 +5,7 @@ import { slugOf } from '../datasets/record-ids.ts';
 import { hospitalNameIn, type NamingTerms } from '../../i18n/hospital-names.ts';
 import { nameInStudySchema } from './count-terms.ts';
 
-const maxNameLength = 120;
+export const maxNameLength = 120;
 
 export type NameProblem = {
   readonly code: 'badName' | 'hiddenCharacter' | 'nameTwice' | 'namesAlike';

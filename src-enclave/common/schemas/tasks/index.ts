@@ -1,7 +1,7 @@
 // The table of tasks, and the predicates through which the rest of the program asks about a task. Every list of tasks is derived from it,
 // and a lint rule forbids comparing a task with its name anywhere else.
 
-import { Failure } from '../../base/failure.ts';
+import { sharedFailure } from '../../i18n/shared-failure.ts';
 import { chat } from './chat.ts';
 import { fields } from './fields/index.ts';
 import { generation } from './generation.ts';
@@ -72,16 +72,14 @@ export const supports = (task: Task, feature: Feature): boolean =>
 
 /** The error messages for unsupported features that a user can request. Other unsupported features are skipped automatically. */
 const refusals = {
-  'system-prompt': (task) => `The task ${task} does not support --system. Remove that option.`,
-  mistakes: (task) =>
-    `Misclassified rows can be listed only for models that predict one label per row, not for the task ${task}.`,
-  'fine-tuning': (task) =>
-    `The model of the task ${task} is a linear extractor, or a generative model that needs constrained decoding. Neither supports this. To share the extractor, export its adapter folder.`,
-} satisfies Partial<Record<Feature, (task: Task) => string>>;
+  'system-prompt': 'taskWithoutSystemPrompt',
+  mistakes: 'taskWithoutMistakes',
+  'fine-tuning': 'taskWithoutFineTuning',
+} as const satisfies Partial<Record<Feature, string>>;
 
 /** Checks that a task supports a feature. @throws Failure option-invalid. */
 export function expectSupport(task: Task, feature: keyof typeof refusals): void {
-  if (!supports(task, feature)) throw new Failure('option-invalid', refusals[feature](task));
+  if (!supports(task, feature)) throw sharedFailure('option-invalid', refusals[feature], { task });
 }
 
 export const hasTwoClasses = ({

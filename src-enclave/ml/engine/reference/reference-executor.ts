@@ -1,7 +1,7 @@
 // The reference executor lowers a program to primitives and evaluates them in float64. It is used only by tests and the self-test.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { cancellation } from '../../../common/base/failure.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { reachableNodes, type GraphNode, type Tensor } from '../../tensor/graph.ts';
 import { lowerGraph } from '../../tensor/lowering.ts';
@@ -62,7 +62,7 @@ export class ReferenceExecutor implements Executor {
   async compile(program: Program): Promise<CompiledProgram> {
     return {
       run: async (inputs, signal) => {
-        if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
+        if (signal?.aborted) throw cancellation();
         const named = [...program.outputs];
         const results = evaluate(
           program,

@@ -6,7 +6,7 @@ import { connect, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { z } from 'zod';
 import { parseAcceleratorAddress } from '../../../common/base/accelerator-address.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { fingerprintOf } from './accelerator-identity.ts';
 import {
@@ -30,13 +30,8 @@ type Awaited = {
 const MAX_HELLO_BYTES = 4096;
 const helloSchema = z.object({ protocol: z.literal(1), name: z.string().max(200) });
 
-const lost = (): Failure =>
-  new Failure(
-    'accelerator-failed',
-    'The connection to the accelerator was lost. Restart the accelerator, then resume. No saved progress is lost.',
-  );
-const wrong = (): Failure =>
-  new Failure('accelerator-wrong', 'The accelerator sent an unexpected message. Use another accelerator.');
+const lost = (): Failure => failureFor('accelerator-failed', 'acceleratorLost');
+const wrong = (): Failure => failureFor('accelerator-wrong', 'acceleratorUnexpected');
 
 export class Accelerator implements Multiplier {
   #name: string | null = null;
@@ -166,7 +161,7 @@ export class Accelerator implements Multiplier {
   }
 
   async dispose(): Promise<void> {
-    this.#fail(new Failure('cancelled', 'The engine was closed.'));
+    this.#fail(failureFor('cancelled', 'engineClosed'));
   }
 }
 

@@ -2,6 +2,7 @@
 // the two results is exactly X·W, because X·W always fits in 32 bits. Every result is verified before it is used.
 
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Block } from '../block-heap.ts';
 import type { Kernels } from './kernels.ts';
 import { drawPads } from './mask-stream.ts';
@@ -64,16 +65,12 @@ export class Exchanger {
 
   /** Reports a misbehaving accelerator and returns the failure that ends the run. Concurrent products share one report and failure. */
   #refuse({ names }: ShieldedMatrix, cause?: unknown): Promise<Failure> {
-    const failure = new Failure(
-      'accelerator-wrong',
-      `The accelerator returned a wrong result for ${names.join(', ')}. The result was not used. Use another accelerator.`,
-      { cause },
-    );
+    const failure = failureFor('accelerator-wrong', 'acceleratorWrongResult', { names: names.join(', ') }, { cause });
     this.#refusal ??= this.#onMisbehaviour(names).then(
       () => failure,
       // Mention that the audit log could not be written, but keep the wrong result as the cause of the failure.
       (error: unknown) =>
-        new Failure(failure.code, `${failure.message} The audit log could not be written.`, { cause: error }),
+        failureFor(failure.code, 'alsoNotLogged', { problem: failure.sentence ?? failure.message }, { cause: error }),
     );
     return this.#refusal;
   }
@@ -150,11 +147,7 @@ export class Exchanger {
       sums,
       scales,
     });
-    if (failedRow !== null)
-      throw new Failure(
-        'engine-failed',
-        `Training diverged: an input of ${matrix.names.join(', ')} is not a finite number. Choose a smaller --learning-rate.`,
-      );
+    if (failedRow !== null) throw failureFor('engine-failed', 'shieldedDiverged', { names: matrix.names.join(', ') });
     this.costs.maskingMs += performance.now() - startedMs;
 
     const [question, into] = [kernels.bytes(masked, 4 * rows * inner), kernels.bytes(answer, 4 * rows * outer)];

@@ -1,7 +1,7 @@
 // The inner loops of shielding (quantise, add and remove one-time pads, verify) and the memory that they share with the engine's threads.
 // Each loop is one SIMD pass over its arguments (build/shielded-kernels.ts). Widths must be multiples of 16.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { Failure, translatable } from '../../../common/base/failure.ts';
 import { BlockHeap, type Block } from '../block-heap.ts';
 import { ownKernelBytes, sharedKernelBytes } from './kernel-bytes.ts';
 
@@ -76,7 +76,10 @@ export class Kernels {
     } catch (error) {
       throw new Failure(
         'engine-failed',
-        'A shielded training step of this size needs more than 4 GB of memory. Reduce --batch or --max-tokens.',
+        translatable(
+          'A shielded training step of this size needs more than 4 GB of memory. Reduce --batch or --max-tokens.',
+          'shieldedStepTooLarge',
+        ),
         { cause: error },
       );
     }

@@ -2,7 +2,7 @@
 // saturate when multiplying bytes, and a GPU may compute in half precision. Each candidate is therefore tested with extreme values.
 
 import { env } from 'onnxruntime-node';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { wantedGpu } from '../gpu-probe-result.ts';
 import { GpuProduct } from './gpu-product.ts';
 import { HalfWordProduct } from './half-word-product.ts';
@@ -60,10 +60,7 @@ export async function fastestExact<Candidate extends RingCandidate>(
   const best = exact[times.indexOf(Math.min(...times))];
   for (const candidate of exact) if (candidate !== best) await candidate.dispose();
   if (best !== undefined) return best;
-  throw new Failure(
-    'engine-failed',
-    'This computer cannot serve as an accelerator, because its engine does not multiply integers exactly. Use another computer.',
-  );
+  throw failureFor('engine-failed', 'acceleratorInexact');
 }
 
 /** Tests a candidate with the largest and smallest possible values, summed over enough terms to expose saturation and rounding. */

@@ -1,8 +1,9 @@
 // A multiplier that runs in a thread of the enclave. It is trusted with the one-time pads, and multiplies them by the public matrices.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { asError, Failure } from '../../../common/base/failure.ts';
+import { asError } from '../../../common/base/failure.ts';
 import { ownModule } from '../../../common/base/source-program.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { startRuntimeThread, type RuntimeThread } from '../runtime-thread.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 
@@ -32,7 +33,7 @@ export class RingThread implements Multiplier {
       const pending = expectDefined(this.#pending.shift(), 'request');
       if (this.#pending.length === 0) worker.unref();
       if (error === null) pending.resolve();
-      else pending.reject(new Failure('engine-failed', `The engine could not prepare the one-time pads: ${error}`));
+      else pending.reject(failureFor('engine-failed', 'padsNotPrepared', { reason: error }));
     });
     const fail = (error: unknown): void => {
       this.#fault ??= asError(error);
@@ -40,9 +41,7 @@ export class RingThread implements Multiplier {
     };
     worker.on('error', fail);
     worker.on('messageerror', fail);
-    worker.on('exit', () =>
-      fail(new Failure('engine-failed', 'The thread that prepares the one-time pads stopped unexpectedly.')),
-    );
+    worker.on('exit', () => fail(failureFor('engine-failed', 'padThreadStopped')));
     worker.unref();
   }
 
@@ -66,7 +65,7 @@ export class RingThread implements Multiplier {
   }
 
   async dispose(): Promise<void> {
-    this.#fault ??= new Failure('cancelled', 'The engine was closed.');
+    this.#fault ??= failureFor('cancelled', 'engineClosed');
     await this.#lastRequest;
     await this.#thread.end();
   }

@@ -2,7 +2,6 @@
 // the same operators and share process-wide state, so the first one loaded stays in use.
 
 import { createRequire } from 'node:module';
-import { Failure } from '../../../common/base/failure.ts';
 import {
   isTfjsNodeRequested,
   tfjsNodeFolder,
@@ -71,8 +70,6 @@ export async function loadLibrary({ backend, threads }: Wanted): Promise<LoadedL
         { cause: causeOf(error), folder: tfjsNodeFolder() },
         { cause: error },
       );
-    const message =
-      'TensorFlow.js is not installed. Run npm install with optional packages, or cloister tfjs-node install.';
-    throw new Failure('engine-failed', message, { cause: error });
+    throw failureFor('engine-failed', 'tfjsMissing', {}, { cause: error });
   }
 }

@@ -4,7 +4,7 @@
 import type { Tensor as Value } from '@tensorflow/tfjs-core';
 import { setImmediate as letOthersWork } from 'node:timers/promises';
 import { expectDefined, expectPositiveInteger } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { cancellation } from '../../../common/base/failure.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { reachableNodes, type GraphNode, type Tensor } from '../../tensor/graph.ts';
 import { lowerGraph, type LoweredGraph } from '../../tensor/lowering.ts';
@@ -111,7 +111,7 @@ export class TfjsExecutor implements Executor {
           await letOthersWork();
           since = performance.now();
         }
-        if (signal?.aborted || this.#isClosed) throw new Failure('cancelled', 'Stopped on request.');
+        if (signal?.aborted || this.#isClosed) throw cancellation();
         const leaf = this.#leaf(node, plan, program, run);
         known.set(node, leaf ?? applyPrimitive(library, node, node.inputs.map(valueOf)));
         for (const last of done) forget(last);

@@ -28,7 +28,7 @@ import { taskSchema } from '../../../common/schemas/results/run-events.ts';
 import { hasFields } from '../../../common/schemas/tasks/index.ts';
 import { canFold, foldedSchema, foldLora, unfoldLora } from './folded-lora.ts';
 import { requiredSchema, sidecarVersions, type SidecarKey } from './sidecar-versions.ts';
-import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { writeMemorisation } from './memorisation-file.ts';
 
 const maxJsonBytes = 16_000_000;
@@ -236,8 +236,8 @@ function readJson(folder: string, file: string): unknown {
   const path = join(folder, file);
   if (!existsSync(path)) return null;
   if (statSync(path).size > maxJsonBytes)
-    throw new Failure('adapter-invalid', `${file} in ${basename(folder)} is too large. Export the adapter again.`);
-  return orFail('adapter-invalid', `${file} in ${basename(folder)} is not valid JSON. Export the adapter again.`, () =>
+    throw failureFor('adapter-invalid', 'adapterFileTooLarge', { file, folder: basename(folder) });
+  return orFail('adapter-invalid', failureMessage('adapterFileNotJson', { file, folder: basename(folder) }), () =>
     JSON.parse(readFileSync(path, 'utf8')),
   );
 }
@@ -247,16 +247,9 @@ export function readSidecar(folder: string): AdapterSidecar | null {
   const json = readJson(folder, 'cloister.json');
   if (json === null) return null;
   if (newerSidecarSchema.safeParse(json).success)
-    throw new Failure(
-      'adapter-invalid',
-      `The adapter in ${basename(folder)} needs a newer version of Cloister. Update Cloister to use it.`,
-    );
+    throw failureFor('adapter-invalid', 'adapterNewer', { folder: basename(folder) });
   const parsed = storedSidecarSchema.safeParse(json);
-  if (!parsed.success)
-    throw new Failure(
-      'adapter-invalid',
-      `cloister.json in ${basename(folder)} does not have the expected fields. Export the adapter again.`,
-    );
+  if (!parsed.success) throw failureFor('adapter-invalid', 'adapterSettingsInvalid', { folder: basename(folder) });
   const setting = Object.keys(json ?? {}).find((key) => !storedKeys.has(key));
   if (setting !== undefined)
     throw failureFor('adapter-invalid', 'unknownAdapterSetting', {
@@ -303,10 +296,12 @@ function checkTensors(
   const sizes =
     first && `${first[0]} is [${found.get(first[0])?.shape.join(', ')}], expected [${first[1].shape.join(', ')}]`;
   const example = sizes ?? missing[0] ?? unknown[0] ?? '';
-  throw new Failure(
-    'adapter-mismatch',
-    `The adapter does not match this base model: ${missing.length} tensors are missing, ${unknown.length} are unknown and ${misshapen.length} have a different shape (${example}). Use the base model that the adapter was trained on.`,
-  );
+  throw failureFor('adapter-mismatch', 'adapterTensorsDiffer', {
+    missing: missing.length,
+    unknown: unknown.length,
+    misshapen: misshapen.length,
+    example,
+  });
 }
 
 /** Returns the module paths, without PEFT's prefix, of the linear layers that have LoRA or IA3 tensors in the file. */
@@ -324,22 +319,12 @@ function adaptedModules(names: Iterable<string>): readonly string[] {
  */
 export function loadAdapter(folder: string, config: ModelConfig, weights: WeightStore | null = null): LoadedAdapter {
   const file = join(folder, 'adapter_model.safetensors');
-  if (!existsSync(file))
-    throw new Failure(
-      'adapter-invalid',
-      `There is no adapter_model.safetensors in ${basename(folder)}. Choose the folder of an exported adapter.`,
-    );
+  if (!existsSync(file)) throw failureFor('adapter-invalid', 'adapterWithoutWeights', { folder: basename(folder) });
   const { sidecar, json, stored } = readUnfolded(folder);
   if (sidecar !== null && hasFields(sidecar.task) && !(sidecar.form && (sidecar.words ?? sidecar.extractor)))
-    throw new Failure(
-      'adapter-invalid',
-      `${basename(folder)} holds no fitted extractor. If it comes from a study, that study ended without a model.`,
-    );
+    throw failureFor('adapter-invalid', 'adapterWithoutExtractor', { folder: basename(folder) });
   if (json === null && sidecar?.adapter !== 'head') {
-    throw new Failure(
-      'adapter-invalid',
-      `There is no adapter_config.json in ${basename(folder)}. Choose the folder of an exported adapter.`,
-    );
+    throw failureFor('adapter-invalid', 'adapterWithoutConfig', { folder: basename(folder) });
   }
   const headOnly = sidecar?.adapter === 'head' ? withoutPlaceholder(stored) : null;
   const peft = json === null || headOnly !== null ? null : parsePeftConfig(json, adaptedModules(stored.keys()));
@@ -364,9 +349,12 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
     }
   } catch (error) {
     if (error instanceof Failure && error.code === 'adapter-invalid') {
-      throw new Failure('adapter-mismatch', `The adapter does not match this base model. ${error.message}`, {
-        cause: error,
-      });
+      throw failureFor(
+        'adapter-mismatch',
+        'adapterUnfit',
+        { problem: error.sentence ?? error.message },
+        { cause: error },
+      );
     }
     throw error;
   }

@@ -6,6 +6,7 @@ import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
 import { Failure, orFail } from '../../../common/base/failure.ts';
+import { failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
 
 export const decisionFileName = 'decision.json';
@@ -27,7 +28,7 @@ export function readDecision(folder: string, classes?: number): Decision | null 
   const path = join(folder, decisionFileName);
   const size = statSync(path, { throwIfNoEntry: false })?.size;
   if (size === undefined) return null;
-  const damaged = `${decisionFileName} in ${basename(folder)} is damaged, or belongs to another adapter. Export the adapter again.`;
+  const damaged = failureMessage('decisionDamaged', { file: decisionFileName, folder: basename(folder) });
   if (size > maxBytes) throw new Failure('adapter-invalid', damaged);
   const decision = orFail('adapter-invalid', damaged, () =>
     decisionSchema.parse(JSON.parse(readFileSync(path, 'utf8'))),

@@ -2,7 +2,7 @@
 // (Kalajdzievski 2023). DoRA (Liu et al. 2024) uses only the direction of each output's weights in W + s·B·A, and trains their magnitude m
 // separately. Targets, patterns and layers are matched as in PEFT.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
 import { applyDropout, type LinearSite } from '../families/forward.ts';
@@ -52,10 +52,10 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
     const missing = targets.filter((target) => !sites.some((site) => endsWithModule(site.path, target)));
     if (missing.length > 0) {
       const names = [...new Set(sites.map((site) => site.path.split('.').at(-1)))].join(', ');
-      throw new Failure(
-        'adapter-invalid',
-        `The model has no linear layer named ${missing.slice(0, 5).join(', ').slice(0, 200)}. The available targets are: ${names}.`,
-      );
+      throw sharedFailure('adapter-invalid', 'targetsUnknown', {
+        missing: missing.slice(0, 5).join(', ').slice(0, 200),
+        available: names,
+      });
     }
   }
   const selected = sites.filter((site) => {
@@ -64,11 +64,7 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
       targets === 'all-linear' ? !site.isEmbedding : targets.some((target) => endsWithModule(site.path, target));
     return isTarget && (layersToTransform === null || (layer !== null && layersToTransform.includes(layer)));
   });
-  if (selected.length === 0)
-    throw new Failure(
-      'adapter-invalid',
-      "The adapter matches no layer of this model. Check the adapter's target modules and layers.",
-    );
+  if (selected.length === 0) throw sharedFailure('adapter-invalid', 'targetsMatchNothing');
   return selected.map((site) => {
     const rank = fromPattern(config.rankPattern, site.path, config.rank);
     const alpha = fromPattern(config.alphaPattern, site.path, config.alpha);

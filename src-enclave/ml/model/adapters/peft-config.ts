@@ -2,7 +2,7 @@
 // is written. Unsupported features are rejected by name rather than ignored.
 
 import { z } from 'zod';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import type { AdapterConfig } from '../model-definition.ts';
 import { moduleMatcher } from './module-pattern.ts';
 
@@ -46,13 +46,6 @@ const ia3 = z.looseObject({
 });
 const schema = z.discriminatedUnion('peft_type', [lora, prefix, prompt, ia3]);
 
-const changedInitRemedy =
-  "The adapter's initialisation changed the base weights before training. Convert the adapter with PEFT first (save_pretrained with path_initial_model_for_weight_conversion).";
-/** Advice for unsupported fields where saving the adapter without the field would not help. */
-const remedies: Readonly<Record<string, string>> = {
-  init_lora_weights: changedInitRemedy,
-};
-
 /** The allowed values of each of these fields. Any other value would change what the adapter computes. */
 const neutral: Readonly<Record<string, readonly unknown[]>> = {
   bias: ['none', 'lora_only', 'all', undefined, null],
@@ -91,18 +84,18 @@ export function parsePeftConfig(json: unknown, modules: readonly string[] = []):
   const parsed = schema.safeParse(json);
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
-    throw new Failure(
-      'adapter-invalid',
-      `adapter_config.json cannot be used: ${issue?.path.join('.').slice(0, 100) ?? ''}: ${issue?.message.slice(0, 200) ?? ''}. LoRA, IA3, prefix tuning and prompt tuning adapters saved by PEFT are supported.`,
-    );
+    throw failureFor('adapter-invalid', 'adapterConfigInvalid', {
+      setting: issue?.path.join('.').slice(0, 100) ?? '',
+      reason: issue?.message.slice(0, 200) ?? '',
+    });
   }
   const fields = parsed.data;
   const odd = Object.entries(neutral).find(([key, allowed]) => !isNeutral(allowed, fields[key]));
   if (odd)
-    throw new Failure(
-      'adapter-invalid',
-      `The adapter uses ${odd[0]}, which Cloister does not support. ${remedies[odd[0]] ?? 'Save the adapter without this option.'}`,
-    );
+    throw failureFor('adapter-invalid', 'adapterOptionUnsupported', {
+      option: odd[0],
+      remedy: phrase(odd[0] === 'init_lora_weights' ? 'convertWithPeft' : 'saveWithoutOption'),
+    });
   const taskType = fields.task_type ?? null;
   if (fields.peft_type === 'PREFIX_TUNING') {
     const projectionSize = fields.prefix_projection ? (fields.encoder_hidden_size ?? 0) : null;

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import type { ModelDefinition } from '../model-definition.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
@@ -43,10 +43,7 @@ export function readSparseDeltas(
   const file = readSafetensorsFile(path);
   const named = rowsOf(file.metadata.get('rows'));
   if (named === null)
-    throw new Failure(
-      'adapter-invalid',
-      `${sparseFile} in ${basename(folder)} does not list the weight rows that it changes. Export the adapter again.`,
-    );
+    throw failureFor('adapter-invalid', 'sparseRowsUnlisted', { file: sparseFile, folder: basename(folder) });
   const rows = new Map<string, readonly number[]>();
   for (const site of definition.linears) {
     const chosen = named[definition.moduleName(site.path)];
@@ -54,10 +51,7 @@ export function readSparseDeltas(
       rows.set(site.path, chosen);
   }
   if (rows.size !== Object.keys(named).length)
-    throw new Failure(
-      'adapter-mismatch',
-      `${sparseFile} changes weight rows that this base model does not have. Use the base model that the adapter was trained on.`,
-    );
+    throw failureFor('adapter-mismatch', 'sparseRowsUnknown', { file: sparseFile });
   return { rows, tensors: floatTensors(file) };
 }
 

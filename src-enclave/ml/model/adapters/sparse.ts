@@ -2,7 +2,7 @@
 // layer whose weights have the largest L1 norms, and leaves the rest frozen. The trained and saved parameter is a delta to those rows that
 // starts at zero, so no base weights are copied.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { operators, scatterColumns } from '../../tensor/operators.ts';
 import type { LinearSite } from '../families/forward.ts';
 import type { Adapter, AdapterParameter } from './adapter.ts';
@@ -93,11 +93,7 @@ export function selectSparseRows(
     const rows = highest(sumOf(widening.map((site) => norms(site, 1))), ratio);
     for (const site of widening) selected.set(site.path, rows);
   }
-  if (selected.size === 0)
-    throw new Failure(
-      'adapter-invalid',
-      'SPF does not support this model family. It needs separate query, key and value matrices with module names that Cloister recognises. Omit --spf.',
-    );
+  if (selected.size === 0) throw sharedFailure('adapter-invalid', 'spfUnsupported');
   return selected;
 }
 

@@ -1,7 +1,7 @@
 // Works out which head a saved adapter has, from cloister.json if present and otherwise from PEFT's conventions for sequence
 // classification.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
 import { isEncoder, type ModelConfig } from '../config.ts';
 import type { ClassificationHead } from '../heads/classification-head.ts';
@@ -36,32 +36,18 @@ export function headOf(
   )?.[1];
   if (!weight) {
     if (type === 'SEQ_CLS' || (sidecar && !isGenerative(sidecar.task) && !sidecar.extractor))
-      throw new Failure(
-        'adapter-invalid',
-        'The adapter is for classification but has no classification head. Export it again with its head.',
-      );
+      throw failureFor('adapter-invalid', 'headMissing');
     return { kind: 'languageModel' };
   }
-  if (type === 'TOKEN_CLS' && sidecar === null)
-    throw new Failure(
-      'adapter-invalid',
-      "The adapter classifies tokens, but its label names are missing. Copy cloister.json from its run into the adapter's folder.",
-    );
+  if (type === 'TOKEN_CLS' && sidecar === null) throw failureFor('adapter-invalid', 'headLabelsMissing');
   const isRead = isEncoder(config);
   const pooling = sidecar?.pooling ?? publishedPooling(config);
   const classes = weight.shape[0] ?? 0;
   const named = sidecar?.labels.length ?? classes;
   if (classes < 1 || classes !== (pooling === 'tokens' ? tagCount(named) : named))
-    throw new Failure(
-      'adapter-invalid',
-      `The adapter's classifier has ${classes} outputs, but cloister.json lists ${sidecar?.labels.length ?? 0} labels. Export the adapter again.`,
-    );
+    throw failureFor('adapter-invalid', 'headOutputsDiffer', { outputs: classes, labels: sidecar?.labels.length ?? 0 });
   const isThere = ['mean', 'first', 'tokens'].includes(pooling) ? isRead : pooling === publishedPooling(config);
-  if (!isThere)
-    throw new Failure(
-      'adapter-mismatch',
-      `The adapter's classifier uses "${pooling}" pooling, which this base model does not support. Use the base model that the adapter was trained on.`,
-    );
+  if (!isThere) throw failureFor('adapter-mismatch', 'headPoolingUnsupported', { pooling });
   return {
     kind: 'classification',
     pooling,
@@ -88,10 +74,7 @@ export function withHeadOfBase(
   const added = missing.map(({ name, shape }): [string, NamedTensor] => {
     const own = name.replace(/^base_model\.(?:model\.)?/, '');
     if (weights?.tensors.has(own)) return [name, { shape, values: weights.read(own) }];
-    throw new Failure(
-      'adapter-invalid',
-      `The adapter's classifier needs ${own}, which neither the adapter nor its base model contains. Train the adapter again with that layer in modules_to_save.`,
-    );
+    throw failureFor('adapter-invalid', 'headLayerMissing', { layer: own });
   });
   return new Map([...tensors, ...added]);
 }

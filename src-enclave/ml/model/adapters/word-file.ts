@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import {
@@ -81,11 +81,7 @@ export function schemaFor({ counting, isSalted, profile, usualAssertions, readsS
  */
 export function expectNoUnknownTensors(head: WordHead, names: readonly string[]): void {
   const known = wordTensors(head);
-  if (names.some((name) => !known.has(name)))
-    throw new Failure(
-      'adapter-invalid',
-      'This model’s word features have a tensor that needs a newer version of Cloister. Update Cloister to use it.',
-    );
+  if (names.some((name) => !known.has(name))) throw sharedFailure('adapter-invalid', 'wordFeaturesNewer');
 }
 
 /** Returns null if a tensor is missing or does not fit the number of classes. */
@@ -140,10 +136,7 @@ export function readWordHead(folder: string, classes: number): WordHead {
   const tensors: NamedTensors = existsSync(path) ? floatTensors(readSafetensorsFile(path)) : new Map();
   const head = wordHeadOf(tensors, classes);
   if (head === null)
-    throw new Failure(
-      'adapter-invalid',
-      `This adapter uses word features, but ${wordFileName} in ${basename(folder)} is missing or damaged. Copy the adapter's whole folder, or export it again.`,
-    );
+    throw sharedFailure('adapter-invalid', 'wordFeaturesDamaged', { file: wordFileName, folder: basename(folder) });
   expectNoUnknownTensors(head, [...tensors.keys()]);
   return head;
 }

@@ -3,7 +3,8 @@
 
 import { z } from 'zod';
 
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { ModelConfig } from '../config.ts';
 
 /** A model family, identified by the `model_type` in config.json. */
@@ -79,12 +80,9 @@ export function geluOf(name: string, fileName: string): 'gelu' | 'gelu_tanh' {
 }
 
 export function invalid(fileName: string, reason: string): Failure {
-  return new Failure(
-    'model-corrupt',
-    `The configuration ${fileName} is invalid: ${reason}. Download or copy the model again.`,
-  );
+  return sharedFailure('model-corrupt', 'configInvalid', { name: fileName, reason });
 }
 
 export function unsupported(fileName: string, reason: string): Failure {
-  return new Failure('model-unsupported', `The model described by ${fileName} ${reason}.`);
+  return sharedFailure('model-unsupported', 'configUnsupported', { name: fileName, reason });
 }

@@ -2,7 +2,7 @@
 
 import { stat } from 'node:fs/promises';
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { openCheckpoint } from '../checkpoint.ts';
 import type { ModelOrigin, StoredModel } from './model-manifest.ts';
 import { createModelStore, type AddModelOptions } from './model-store.ts';
@@ -72,11 +72,7 @@ export function openModelCatalogue({ root, embedded, now }: CatalogueOptions): M
       return path === undefined ? summarise(await store.info(name)) : summariseEmbedded(name, path);
     },
     remove: async (name) => {
-      if (Object.hasOwn(embedded, name))
-        throw new Failure(
-          'option-invalid',
-          `${name} is built in and cannot be removed. You can remove only models that you added.`,
-        );
+      if (Object.hasOwn(embedded, name)) throw failureFor('option-invalid', 'builtInNotRemovable', { name });
       await store.remove(name);
     },
   };

@@ -8,10 +8,11 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 
 import { syncFolder } from '../../../common/base/atomic-file.ts';
 import { expectRoom, freeDiskBytes, type FreeBytes } from '../../../common/base/disk-space.ts';
-import { asFailure, Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import { asFailure, throwIfCancelled, type Failure } from '../../../common/base/failure.ts';
 import { isPoolingFile } from '../../../common/base/pooling-files.ts';
 import { rename } from '../../../common/base/rename.ts';
 import { weightFileNames } from '../../../common/base/weight-files.ts';
+import { sharedFailure, sharedMessage } from '../../../common/i18n/shared-failure.ts';
 import { distilledModelIn, openCheckpoint, type Checkpoint } from '../checkpoint.ts';
 import { VOCABULARY_FILES } from '../tokenizer/vocabulary-files.ts';
 import { expectFiniteWeights } from '../weights/expect-numbers.ts';
@@ -108,13 +109,14 @@ export function createModelStore(
   };
   const missing = async (name: string): Promise<Failure> => {
     const names = [...Object.keys(embedded), ...(await list()).map((model) => model.name)];
-    const known =
-      names.length === 0 ? 'No models have been added yet' : `The available models are: ${names.join(', ')}`;
+    const known = names.length === 0 ? sharedMessage('noModelsAdded') : sharedMessage('modelsAvailable', { names });
     const isHubName = /^[\w.-]+\/[\w.-]+$/.test(name);
-    const advice = isHubName
-      ? `If the model is on the model hub, add it first: cloister model add ${name}`
-      : 'Specify an available model, a model folder or a .gguf file';
-    return new Failure('model-missing', `There is no model ${JSON.stringify(name)}. ${known}. ${advice}.`);
+    const advice = isHubName ? sharedMessage('addFromHub', { name }) : sharedMessage('chooseAvailableModel');
+    return sharedFailure('model-missing', 'modelUnknown', {
+      name: JSON.stringify(name),
+      known: known.sentence,
+      advice: advice.sentence,
+    });
   };
   const info = async (name: string): Promise<StoredModel> => {
     const manifest = await readManifest(name);
@@ -163,17 +165,9 @@ function sanitiseName(text: string): string {
 }
 
 function freeName(root: string, embedded: Readonly<Record<string, string>>, name: string): string {
-  if (!MODEL_NAME.test(name))
-    throw new Failure(
-      'option-invalid',
-      `${JSON.stringify(name)} is not a valid model name. Use letters, digits, dots, hyphens and underscores, ` +
-        'beginning with a letter or digit.',
-    );
+  if (!MODEL_NAME.test(name)) throw sharedFailure('option-invalid', 'modelNameInvalid', { name: JSON.stringify(name) });
   if (Object.hasOwn(embedded, name) || existsSync(join(root, name)))
-    throw new Failure(
-      'model-exists',
-      `A model named ${name} already exists. Remove it first, or add the new model under another name.`,
-    );
+    throw sharedFailure('model-exists', 'modelNameTaken', { name });
   return name;
 }
 
@@ -188,8 +182,7 @@ async function checkModel(
   path: string,
   { onProgress, signal }: Pick<AddModelOptions, 'onProgress' | 'signal'>,
 ): Promise<CheckedModel> {
-  if (distilledModelIn(resolve(path)))
-    throw new Failure('model-exists', 'This model is built in, so you can use it without adding it.');
+  if (distilledModelIn(resolve(path))) throw sharedFailure('model-exists', 'modelIsBuiltIn');
   onProgress?.({ phase: 'checking', doneBytes: 0, totalBytes: 0 });
   const checkpoint = openCheckpoint(path);
   try {

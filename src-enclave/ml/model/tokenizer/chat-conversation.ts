@@ -1,7 +1,8 @@
 // Renders a whole conversation with the model's chat template and locates each assistant response in the text. Templates do not report
 // these positions, so we replace a response with a placeholder and see which part changes.
 
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { Message } from '../../../data/rows/conversation.ts';
 import type { ChatSource } from './chat-format.ts';
 import { renderChat, TemplateRefusal } from './chat-template.ts';
@@ -93,8 +94,5 @@ function orRefused(render: () => string, isMarked: boolean): string {
 }
 
 function refused(reason: string): Failure {
-  return new Failure(
-    'model-unsupported',
-    `The model's chat template rejects this conversation: ${reason}. Change the conversation's turns or system prompt, or choose another model.`,
-  );
+  return sharedFailure('model-unsupported', 'templateRejects', { reason });
 }

@@ -2,7 +2,7 @@
 // once. Real questions are then inserted as plain text and never pass through the template.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { renderChat } from './chat-template.ts';
 
 export type ChatFormat = {
@@ -63,10 +63,6 @@ export function chatFormat(source: ChatSource, hasToken: (token: string) => bool
 
 function parted(text: string, mark: string): readonly [string, string] {
   const parts = text.split(mark);
-  if (parts.length !== 2)
-    throw new Failure(
-      'model-unsupported',
-      "The model's chat template is not supported: it must render a prompt and its response exactly once each.",
-    );
+  if (parts.length !== 2) throw sharedFailure('model-unsupported', 'templateUnsupported');
   return [expectDefined(parts[0], 'before'), expectDefined(parts[1], 'after')];
 }

@@ -4,7 +4,8 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 
-import { Failure, orFail } from '../../../common/base/failure.ts';
+import { orFail } from '../../../common/base/failure.ts';
+import { sharedFailure, sharedMessage } from '../../../common/i18n/shared-failure.ts';
 import type { ChatSource } from './chat-format.ts';
 
 const MAX_FILE_BYTES = 16_000_000;
@@ -33,10 +34,8 @@ export function readChatSource(folder: string): ChatSource {
 }
 
 function parseConfig(text: string, folder: string): z.infer<typeof configSchema> {
-  return orFail(
-    'tokenizer-invalid',
-    `${basename(folder)}/tokenizer_config.json is damaged. Use the file that came with the model.`,
-    () => configSchema.parse(JSON.parse(text)),
+  return orFail('tokenizer-invalid', sharedMessage('tokenizerConfigDamaged', { folder: basename(folder) }), () =>
+    configSchema.parse(JSON.parse(text)),
   );
 }
 
@@ -44,9 +43,6 @@ function readSmall(folder: string, name: string): string | null {
   const path = join(folder, name);
   if (!existsSync(path)) return null;
   if (statSync(path).size > MAX_FILE_BYTES)
-    throw new Failure(
-      'tokenizer-invalid',
-      `${basename(folder)}/${name} is too large. Download or copy the model again.`,
-    );
+    throw sharedFailure('tokenizer-invalid', 'tokenizerFileTooLarge', { folder: basename(folder), name });
   return readFileSync(path, 'utf8');
 }

@@ -4,6 +4,7 @@
 import { Environment, Interpreter, parse, tokenize } from '@huggingface/jinja';
 
 import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure, sharedMessage } from '../../../common/i18n/shared-failure.ts';
 
 const MAX_TEMPLATE = 1_000_000;
 const MAX_RANGE = 10_000;
@@ -23,7 +24,7 @@ type TemplateVariables = {
 export class TemplateRefusal extends Failure {
   readonly reason: string;
   constructor(reason: string) {
-    super('model-unsupported', `The model's chat template cannot be used: ${reason}.`);
+    super('model-unsupported', sharedMessage('templateUnusable', { reason }));
     this.reason = reason;
   }
 }
@@ -72,5 +73,5 @@ function boundedRange(start: number, stop?: number, step = 1): number[] {
 }
 
 function unusable(reason: string, cause?: unknown): Failure {
-  return new Failure('model-unsupported', `The model's chat template cannot be used: ${reason}.`, { cause });
+  return sharedFailure('model-unsupported', 'templateUnusable', { reason }, { cause });
 }

@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { GgufValue } from '../weights/gguf-header.ts';
 import type { ChatSource } from './chat-format.ts';
 
@@ -58,21 +58,17 @@ export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, file
   const parsed = metadataSchema.safeParse(
     Object.fromEntries(members.map(([key, value]) => [key.slice(prefix.length), value])),
   );
-  if (!parsed.success)
-    throw new Failure(
-      'tokenizer-invalid',
-      `${fileName} contains no usable tokenizer. Download or copy the model again.`,
-    );
+  if (!parsed.success) throw sharedFailure('tokenizer-invalid', 'ggufWithoutTokenizer', { name: fileName });
   switch (parsed.data.model) {
     case 'gpt2':
       return byteLevelJson(parsed.data, fileName);
     case 'llama':
       return sentencePieceJson(parsed.data, /phi-?3/i.test(String(metadata.get('general.name'))));
     default:
-      throw new Failure(
-        'model-unsupported',
-        `${fileName} has a tokenizer of type ${JSON.stringify(parsed.data.model.slice(0, 60))}, but only byte-level BPE (gpt2) and SentencePiece (llama) are supported.`,
-      );
+      throw sharedFailure('model-unsupported', 'tokenizerUnsupported', {
+        name: fileName,
+        type: JSON.stringify(parsed.data.model.slice(0, 60)),
+      });
   }
 }
 
@@ -219,11 +215,10 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
         isWholeWordFirst: false,
       };
     default:
-      throw new Failure(
-        'model-unsupported',
-        `${fileName} uses the unsupported pre-tokenizer ${JSON.stringify(pre.slice(0, 60))}. The supported ` +
-          'pre-tokenizers are default, gpt-2, llama-bpe, smollm, refact, qwen2, tekken, gpt-4o, dbrx, smaug-bpe and glm4.',
-      );
+      throw sharedFailure('model-unsupported', 'preTokenizerUnsupported', {
+        name: fileName,
+        type: JSON.stringify(pre.slice(0, 60)),
+      });
   }
 }
 

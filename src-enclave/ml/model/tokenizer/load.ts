@@ -7,6 +7,7 @@ import { basename, join, resolve } from 'node:path';
 import { z } from 'zod';
 
 import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { GgufValue } from '../weights/gguf-header.ts';
 import { ggufChatSource, ggufTokenizerJson } from './gguf-tokenizer.ts';
 import { noChatSource, type ChatSource } from './chat-format.ts';
@@ -73,11 +74,7 @@ function folderSource({ folder, shownName, bytes, chat }: FolderFiles, modelVoca
   const json = bytes
     ? parseJson(bytes.toString('utf8'), shownName)
     : withReason(shownName, () => tokenizerJsonOfVocabulary(folder));
-  if (json === null)
-    throw new Failure(
-      'tokenizer-invalid',
-      `There is no tokenizer in ${basename(folder)}. Add the model's tokenizer.json, or its vocabulary files (vocab.txt, or vocab.json and merges.txt).`,
-    );
+  if (json === null) throw sharedFailure('tokenizer-invalid', 'tokenizerMissing', { folder: basename(folder) });
   return [withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, chat];
 }
 
@@ -116,11 +113,11 @@ export function tokenizerFromJson(
   );
   const largestId = Math.max(core.largestId, ...templateIds);
   if (largestId >= modelVocabSize)
-    throw new Failure(
-      'tokenizer-invalid',
-      `The tokenizer ${shownName} does not belong to this model: it has the token ID ${largestId}, but the ` +
-        `model has only ${modelVocabSize} embeddings. Use the tokenizer that came with the model.`,
-    );
+    throw sharedFailure('tokenizer-invalid', 'tokenizerOfOtherModel', {
+      name: shownName,
+      id: String(largestId),
+      size: String(modelVocabSize),
+    });
   return makeTextTokenizer(core, chat);
 }
 
@@ -148,9 +145,5 @@ function parseJson(text: string, shownName: string): unknown {
 }
 
 function invalid(shownName: string, reason: string, cause?: unknown): Failure {
-  return new Failure(
-    'tokenizer-invalid',
-    `The tokenizer ${shownName} cannot be used: ${reason}. Use the tokenizer that came with the model.`,
-    { cause },
-  );
+  return sharedFailure('tokenizer-invalid', 'tokenizerUnusable', { name: shownName, reason }, { cause });
 }

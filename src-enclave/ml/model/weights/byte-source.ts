@@ -4,12 +4,13 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 
-import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
+import { asFailure, hasCode, type Failure } from '../../../common/base/failure.ts';
 import { widenBfloat16, widenFloat16 } from '../../../common/base/half-floats.ts';
 import { bytesOf } from './float-buffer.ts';
 import { copyBytes } from '../../engine/bulk-memory.ts';
 import { fromStored } from '../../../common/base/sealed-folders.ts';
 import { magicBytes, isSealed } from '../../../common/base/sealed-bytes.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 
 /** Reads are split into pieces of this size, because the operating system refuses single reads of 2 GiB or more. */
 const MAX_READ_BYTES = 1 << 28;
@@ -33,7 +34,7 @@ export function openByteSource(path: string): ByteSource {
   const status = fstatSync(descriptor);
   if (!status.isFile()) {
     closeSync(descriptor);
-    throw new Failure('model-missing', `${name} is not a file. Give the path of a weight file.`);
+    throw sharedFailure('model-missing', 'weightsNotFile', { name });
   }
   let isOpen = true;
   return {
@@ -97,10 +98,7 @@ export function filledFromHalves(
 
 /** Returns the standard failure for a weight file that violates its format. */
 export function corrupt(fileName: string, reason: string): Failure {
-  return new Failure(
-    'model-corrupt',
-    `${fileName} is damaged or in the wrong format: ${reason}. Copy or download the file again.`,
-  );
+  return sharedFailure('model-corrupt', 'weightsDamaged', { name: fileName, reason });
 }
 
 function openForReading(path: string, name: string): number {
@@ -108,7 +106,7 @@ function openForReading(path: string, name: string): number {
     return openSync(path, 'r');
   } catch (error) {
     if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-      throw new Failure('model-missing', `The file ${path} does not exist. Check the path.`, { cause: error });
+      throw sharedFailure('model-missing', 'weightsMissing', { path }, { cause: error });
     throw asFailure(error, `reading ${name}`);
   }
 }

@@ -3,7 +3,8 @@
 
 import { setImmediate } from 'node:timers/promises';
 
-import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import { throwIfCancelled } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { Checkpoint } from '../checkpoint.ts';
 import { expectedTensors } from '../family-tensors.ts';
 import { readInPieces } from './row-ranges.ts';
@@ -21,11 +22,7 @@ export async function expectFiniteWeights(
     const info = weights.tensors.get(name);
     if (info === undefined || !floats.has(info.format)) continue;
     for (const piece of readInPieces(weights, name)) {
-      if (!areFinite(piece))
-        throw new Failure(
-          'model-corrupt',
-          `The weights of ${model} are damaged: ${name} contains NaN or infinite values. Download the model again, or choose another model.`,
-        );
+      if (!areFinite(piece)) throw sharedFailure('model-corrupt', 'weightsNotFinite', { model, tensor: name });
       await setImmediate();
       throwIfCancelled(signal);
     }

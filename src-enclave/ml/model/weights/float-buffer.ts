@@ -1,6 +1,6 @@
 // Allocates buffers for dequantised weights, in ordinary memory or in memory that worker threads can share.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 
 /** The length of the longest float32 array. Electron's allocator ends just below 2 GiB (electron/electron#52923). */
 export const maxFloats = process.versions['electron'] === undefined ? Infinity : 2 ** 29 - 2 ** 20;
@@ -13,11 +13,7 @@ export type FloatMemory = boolean | Float32Array;
  * @throws Failure model-unsupported if it would be longer than `maxFloats`.
  */
 export function allocateFloats(length: number, memory: FloatMemory): Float32Array {
-  if (length > maxFloats)
-    throw new Failure(
-      'model-unsupported',
-      'This operation needs a matrix of 2 GiB or more in one piece, which the app cannot allocate. Run it on the command line with Node.js.',
-    );
+  if (length > maxFloats) throw sharedFailure('model-unsupported', 'matrixTooLarge');
   if (memory instanceof Float32Array && memory.length >= length) return memory.subarray(0, length);
   return memory === true ? new Float32Array(new SharedArrayBuffer(length * 4)) : new Float32Array(length);
 }

@@ -1,7 +1,7 @@
 // Opens a GGUF file and gives access to its metadata and tensors under their original names. A tensor of an unsupported type fails only
 // when it is read, not when the file is opened. gguf-model.ts converts names and row order for each family.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { corrupt, filled, filledFromHalves, openByteSource, type ByteSource } from './byte-source.ts';
 import { allocateFloats, type FloatMemory } from './float-buffer.ts';
@@ -62,11 +62,11 @@ export function weightFormatOf(typeName: string): WeightFormat | null {
 function readTensor(source: ByteSource, tensor: GgufTensor, memory: FloatMemory): Float32Array {
   const format = weightFormatOf(tensor.type.name);
   if (format === null)
-    throw new Failure(
-      'model-unsupported',
-      `${source.name}: tensor ${quote(tensor.name)} is stored as ${tensor.type.name}, which Cloister does not ` +
-        'support. Use a file in Q4_K_M, Q5_K_M, Q6_K, Q8_0 or F16.',
-    );
+    throw sharedFailure('model-unsupported', 'ggufTypeUnsupported', {
+      name: source.name,
+      tensor: quote(tensor.name),
+      type: tensor.type.name,
+    });
   const values = allocateFloats(elementCount(tensor.shape), memory);
   switch (format) {
     case 'F32':

@@ -1,7 +1,8 @@
 // Reads a pickle as plain data (opcodes: CPython's Lib/pickletools.py). Python would call the objects that a pickle names, but here a name
 // stays a string and a call is only recorded, so nothing is ever executed. Any name that a dictionary of tensors does not need is rejected.
 
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { ByteReader } from './byte-reader.ts';
 import { corrupt } from './byte-source.ts';
 import { quote } from './strict-json.ts';
@@ -33,11 +34,7 @@ export function readPickle(reader: ByteReader, fileName: string): Pickled {
   const marks: number[] = [];
   const memo = new Map<number, Pickled>();
   const broken = (): Failure => corrupt(fileName, 'its list of tensors cannot be read');
-  const refused = (what: string): Failure =>
-    new Failure(
-      'model-pickled',
-      `${fileName} contains objects other than tensors (${what}). Cloister does not load them, because pickled objects can run code. Use the safetensors version of the model.`,
-    );
+  const refused = (what: string): Failure => sharedFailure('model-pickled', 'pickledObjects', { name: fileName, what });
   const top = (): Pickled => {
     const value = stack.at(-1);
     if (value === undefined) throw broken();

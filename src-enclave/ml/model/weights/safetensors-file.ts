@@ -2,7 +2,7 @@
 // tensor (safetensors.ts). Written files are byte-identical to those of the Python library.
 
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { elementCount, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { filled, filledFromHalves, openStoredSource, type ByteSource } from './byte-source.ts';
 import { bytesOf } from './float-buffer.ts';
@@ -45,10 +45,7 @@ export function floatTensor(file: SafetensorsFile, name: string): NamedTensor {
   const tensor = file.tensors.get(name);
   if (tensor?.dtype === 'F32' || tensor?.dtype === 'F16' || tensor?.dtype === 'BF16')
     return { shape: tensor.shape, values: tensor.values };
-  throw new Failure(
-    'model-corrupt',
-    `${file.name} has no float tensor ${quote(name)}. Check that this is the correct file.`,
-  );
+  throw sharedFailure('model-corrupt', 'floatTensorMissing', { name: file.name, tensor: quote(name) });
 }
 
 /** Returns all tensors of a file that contains only float tensors. @throws Failure model-corrupt. */
@@ -111,9 +108,10 @@ function readValues(source: ByteSource, entry: SafetensorsEntry): SafetensorsVal
     case 'BF16':
       return { dtype, values: filledFromHalves(source, entry.offset, dtype, new Float32Array(elements)) };
     default:
-      throw new Failure(
-        'model-unsupported',
-        `${source.name}: tensor ${quote(entry.name)} is stored as ${dtype}, which Cloister does not support.`,
-      );
+      throw sharedFailure('model-unsupported', 'tensorTypeUnsupported', {
+        name: source.name,
+        tensor: quote(entry.name),
+        type: dtype,
+      });
   }
 }

@@ -1,6 +1,6 @@
 // The head of the structured extraction task, without the extractors that read letters (index.ts).
 
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { isEncoder } from '../../model/config.ts';
 import { newClassifier } from '../../model/heads/published-classifier.ts';
 import { linearModel } from '../../../common/schemas/tasks/fields/options.ts';
@@ -10,10 +10,7 @@ export const fieldsHead: Pick<TaskKind, 'head' | 'evaluator'> = {
   head: (checkpoint, ...rest) => {
     if (!isEncoder(checkpoint.config)) return { kind: 'languageModel' };
     if (checkpoint.name === linearModel) return { ...newClassifier(checkpoint, ...rest), isMultiLabel: true };
-    throw new Failure(
-      'model-unsupported',
-      `Structured extraction cannot train an encoder such as ${checkpoint.name}. Use ${linearModel} for the linear extractor, or a generative model.`,
-    );
+    throw sharedFailure('model-unsupported', 'extractionWithEncoder', { name: checkpoint.name, linear: linearModel });
   },
   evaluator: (labels) => ({
     labels,

@@ -1,7 +1,7 @@
 // Tokenises the training examples of a generative model: a question with its response, a conversation, or plain text.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { Failure, translatable } from '../../../common/base/failure.ts';
 import { isConversation, messagesIn, responseIn, type Message } from '../../../data/rows/conversation.ts';
 import type { Example } from '../../../data/rows/task-data.ts';
 import type { ModelConfig } from '../../model/config.ts';
@@ -178,7 +178,13 @@ function inRow<T>(row: number | undefined, work: () => T): T {
     return work();
   } catch (error) {
     if (row === undefined || !(error instanceof Failure)) throw error;
-    throw new Failure(error.code, `Row ${row + 1}: ${error.message}`);
+    throw new Failure(
+      error.code,
+      translatable(`Row ${row + 1}: ${error.message}`, 'inRow', {
+        row: row + 1,
+        problem: error.sentence ?? error.message,
+      }),
+    );
   }
 }
 

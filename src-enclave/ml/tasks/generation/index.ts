@@ -1,9 +1,8 @@
 // The generative tasks, in which a decoder is trained on responses to questions, on the assistant's turns in a conversation, or on plain
 // text.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { isEncoder } from '../../model/config.ts';
-import { encoderRefusal } from '../../../common/schemas/results/unfit-model.ts';
 import { unreadOf } from '../../training/evaluation/evaluation.ts';
 import { writeAnswers } from '../../training/generation/answers.ts';
 import { defaultResponseTokens } from '../../training/generation/response-length.ts';
@@ -13,7 +12,7 @@ import { encodeAnswer, encodeConversation, encodePlainText } from './encode.ts';
 const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
     if (!isEncoder(config)) return encode(example, tokenizer, config, options);
-    throw new Failure('model-unsupported', encoderRefusal);
+    throw sharedFailure('model-unsupported', 'encoderCannotGenerate');
   },
   anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),
   head: () => ({ kind: 'languageModel' }),

@@ -2,7 +2,7 @@
 // ForTokenClassification models, which also reads the neighbouring tokens (model/heads/window-head.ts).
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { isEncoder } from '../../model/config.ts';
 import { tagCount, wordsAfterSeparators } from '../../model/objectives/token-tags.ts';
 import type { FoundSpan } from '../../../common/schemas/tasks/spans/offsets.ts';
@@ -32,11 +32,7 @@ export const spans: TaskKind = {
   encode: (example, tokenizer, _, reading) => encodeSpans(example, tokenizer, reading),
   anyTarget: (tokens) => ({ kind: 'tokens', tags: new Int16Array(tokens) }),
   head: ({ name, config }, labels, { tagger }) => {
-    if (!isEncoder(config))
-      throw new Failure(
-        'model-unsupported',
-        `Entity recognition needs an encoder, but ${name} is a generative model. Choose an encoder, such as the built-in model.`,
-      );
+    if (!isEncoder(config)) throw sharedFailure('model-unsupported', 'entitiesNeedEncoder', { name });
     const classes = tagCount(labels);
     return {
       kind: 'classification',

@@ -4,6 +4,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import { sharedMessage } from '../../../common/i18n/shared-failure.ts';
 import type { Example } from '../../../data/rows/task-data.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
@@ -89,12 +90,9 @@ export type EncodeOptions = Reading & { readonly task: Task };
 export class TextTooLong extends Failure {
   /** @param row The index of the row in its file, counted from 0. */
   constructor(row: number, maxTokens: number, isPatient = false) {
-    const limit = `the limit of ${maxTokens.toLocaleString('en')} tokens`;
     super(
       'data-invalid',
-      isPatient
-        ? `The notes of the patient in row ${row + 1} together exceed ${limit}. Keep only the relevant notes, or truncate them with --max-tokens.`
-        : `The text in row ${row + 1} exceeds ${limit}. Split or remove the text, or truncate it with --max-tokens.`,
+      sharedMessage(isPatient ? 'patientNotesTooLong' : 'rowTextTooLong', { row: String(row + 1), limit: maxTokens }),
     );
   }
 }

@@ -1,7 +1,8 @@
 // Evaluates a model on a validation or test set. It runs the model on the texts, and the task's evaluator turns the logits into metrics.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { cancellation } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { withoutDetails } from '../../../common/schemas/results/case-figures.ts';
 import type { Confusion, Metrics } from '../../../common/schemas/results/metrics.ts';
 import { fittingTexts, planByMemory } from '../batching/step-memory.ts';
@@ -127,8 +128,7 @@ export async function judgeModel(
   onBatch: () => void = () => undefined,
   decision: Decision | null = null,
 ): Promise<Judgement> {
-  if (texts.length === 0)
-    throw new Failure('data-empty', 'There are no rows to evaluate on. Use a split that includes a test set.');
+  if (texts.length === 0) throw sharedFailure('data-empty', 'nothingToEvaluate');
   const { definition } = session;
   if (evaluator.judgeLinear && definition.head.kind !== 'languageModel')
     return await evaluator.judgeLinear(definition.words, texts, { signal, onHeartbeat: onBatch });
@@ -136,7 +136,7 @@ export async function judgeModel(
   const losses: TextLoss[] = texts.map(() => ({ sum: 0, targets: 0 }));
   let [totalLoss, counted] = [0, 0];
   for (const indices of planByMemory(definition, texts, batchSize)) {
-    if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
+    if (signal?.aborted) throw cancellation();
     const batchTexts = indices.map((index) => expectDefined(texts[index], 'text'));
     const atOnce = Math.min(batchSize, fittingTexts(definition, batchTexts));
     const { logits, rowLosses, batch } = await session.predict(batchTexts, atOnce, parameters, signal);

@@ -2,7 +2,7 @@
 // does not fit into one prompt is read in overlapping windows, each with the whole form. Their responses are merged.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { choicesOf, isSameValue } from '../../../common/schemas/tasks/fields/form.ts';
 import type { Extracted, Field, FieldValue, Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
@@ -76,10 +76,7 @@ export function formWindows({ form, tokenizer, maxTokens, encodePrompt }: Prompt
       if (prompt.length + longestResponse(constraint) <= maxTokens) return [{ ...window, constraint }];
     }
     if (range.end - range.start >= 2 * minWindowCharacters) return halves(text, range).flatMap(cover);
-    throw new Failure(
-      'option-invalid',
-      `The form’s fields and descriptions leave no room for the text within ${maxTokens.toLocaleString('en')} tokens. Use fewer fields, shorter descriptions, or train with a higher --max-tokens.`,
-    );
+    throw failureFor('option-invalid', 'formTooLong', { limit: maxTokens });
   };
   return cover({ start: 0, end: text.length });
 }

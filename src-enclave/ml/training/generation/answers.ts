@@ -2,7 +2,7 @@
 // nowhere else.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
@@ -126,10 +126,7 @@ export async function* streamAnswer(
   const room = Math.min(positions - reserved, maxPromptTokens(definition));
   const prompt = promptOf(writer, asked);
   if (prompt.length > room)
-    throw new Failure(
-      'data-invalid',
-      `The prompt has ${prompt.length.toLocaleString('en')} tokens, but this model accepts at most ${room.toLocaleString('en')}, to leave room for the response. Shorten the prompt, or split it into parts.`,
-    );
+    throw sharedFailure('data-invalid', 'promptTooLong', { tokens: prompt.length, limit: room });
   const draft = newDraft(writer, prompt, how.maxNewTokens);
   const stopIds = stopIdsOf(writer);
   // All parts draw from one stream of random numbers.

@@ -2,8 +2,9 @@
 // consulted only where the remaining sequences differ. The tokens in between are forced, and are fed to it together.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import { throwIfCancelled } from '../../../common/base/failure.ts';
 import { sumBy } from '../../../common/base/sums.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelSession } from '../model-session.ts';
 import { batchesOf, maxPromptTokens, type ProgressOptions } from './answers.ts';
 import { maxFedTokens } from './text-batch.ts';
@@ -119,11 +120,7 @@ export async function chooseOptions(
   progress: ProgressOptions = {},
 ): Promise<readonly (readonly Choice[])[]> {
   const tooLong = asked.find((one) => !hasRoomFor(writer.session, one));
-  if (tooLong)
-    throw new Failure(
-      'data-invalid',
-      `A prompt of ${tooLong.prompt.length.toLocaleString('en')} tokens leaves this model no room for the response. Split the text into parts, or choose a model for longer texts.`,
-    );
+  if (tooLong) throw failureFor('data-invalid', 'promptFillsModel', { tokens: tooLong.prompt.length });
   const mostTokens = asked.reduce((most, one) => Math.max(most, longestResponse(one)), 0);
   const prompts = asked.map(({ prompt }) => prompt);
   const chosen = asked.map((): readonly Choice[] => []);

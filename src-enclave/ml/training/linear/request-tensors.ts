@@ -1,13 +1,10 @@
 // Reads the tensors of a request for a sum, which a site must not trust.
 
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
 import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
+import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 
-export const malformed = (): Failure =>
-  new Failure(
-    'message-invalid',
-    'The server requested statistics that do not match this study. Nothing was sent in response.',
-  );
+export const malformed = (): Failure => sharedFailure('message-invalid', 'statisticsRequestDiffers');
 
 export function tensorIn(tensors: NamedTensors, name: string, length?: number): NamedTensor {
   const tensor = tensors.get(name);

@@ -100,7 +100,7 @@ export function createModelService(options: ModelServiceOptions): ModelService {
         ends.delete(work);
       }
     },
-    cancelAdd: (jobId) => running.get(jobId)?.abort(new Failure('cancelled', 'Adding the model was cancelled.')),
+    cancelAdd: (jobId) => running.get(jobId)?.abort(failureFor('cancelled', 'addingCancelled')),
     async remove(name) {
       if (modelInUse() === name) throw failureFor('model-in-use', 'modelInUse', { name });
       await models.remove(name);
@@ -111,8 +111,7 @@ export function createModelService(options: ModelServiceOptions): ModelService {
       throw failureFor('model-missing', 'modelMissing', { name: JSON.stringify(name) });
     },
     async end() {
-      for (const abort of running.values())
-        abort.abort(new Failure('cancelled', 'The enclave process is shutting down.'));
+      for (const abort of running.values()) abort.abort(failureFor('cancelled', 'enclaveClosing'));
       await Promise.allSettled(ends);
     },
   };

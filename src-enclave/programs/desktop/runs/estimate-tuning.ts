@@ -1,7 +1,6 @@
 // Finds the generative models on this computer, and estimates the time and memory that fine-tuning one of them takes.
 
 import { availableParallelism } from 'node:os';
-import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { sumOf } from '../../../common/base/sums.ts';
@@ -10,7 +9,6 @@ import { createModelStore } from '../../../ml/model/store/model-store.ts';
 import type { TuningEstimate, TuningRequest } from '../../../common/ipc/generation-calls.ts';
 import { defaultHyperparameters } from '../../../common/options/default-hyperparameters.ts';
 import { trainSchema } from '../../../common/options/run-options.ts';
-import { encoderRefusal } from '../../../common/schemas/results/unfit-model.ts';
 import { measurePace, sequenceProducts, usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
 import { heldWeightBytes, trainingComputing } from '../../../workflows/runs/compute/model-computing.ts';
 import { responseCost, stepCost } from '../../../workflows/runs/plan/expected-work.ts';
@@ -37,7 +35,7 @@ export async function generativeModels(storeRoot: string): Promise<string[]> {
 export async function expectGenerative(storeRoot: string, name = ''): Promise<void> {
   const isAdded = (await createModelStore(storeRoot).list()).some((model) => model.name === name);
   if (!isAdded) throw failureFor('model-missing', 'generativeModelNeeded');
-  if (!(await isGenerative(storeRoot, name))) throw new Failure('model-unsupported', encoderRefusal);
+  if (!(await isGenerative(storeRoot, name))) throw failureFor('model-unsupported', 'encoderCannotGenerate');
 }
 
 const loadingSeconds = 10;

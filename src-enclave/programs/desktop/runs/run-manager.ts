@@ -2,7 +2,7 @@
 // training function is injected. A run is idle (only on disk), queued or active; an active run can be paused in memory, and then gives way
 // when another run starts.
 
-import { Failure, isAbort } from '../../../common/base/failure.ts';
+import { isAbort } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
@@ -56,7 +56,7 @@ type Active = {
 /** After this many consecutive starts without progress, a run is no longer resumed automatically. */
 const maxStartsWithoutProgress = 3;
 
-const stopRequested = new Failure('cancelled', 'The run was stopped on request.');
+const stopRequested = failureFor('cancelled', 'runStopped');
 
 export class RunManager {
   readonly #options: RunManagerOptions;
@@ -246,7 +246,7 @@ export class RunManager {
 
   /** Makes room for another run by ending a paused one. @throws Failure run-busy, cancelled. */
   async #makePlace(): Promise<void> {
-    if (this.#isEnding) throw new Failure('cancelled', 'Cloister is closing. Reopen it and try again.');
+    if (this.#isEnding) throw failureFor('cancelled', 'appClosing');
     if (this.#active === null) return;
     if (this.isWorking) throw failureFor('run-busy', 'otherRunActive');
     await this.#endActive();

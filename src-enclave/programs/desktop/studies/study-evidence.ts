@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { z } from 'zod';
 import { orFail } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { decodeEvidence } from '../../../security/channel/evidence-message.ts';
 import { savingFailure, underFreeName } from '../../../workflows/host/save-place.ts';
 import type { Saved } from '../../../common/ipc/app-records.ts';
@@ -47,12 +47,8 @@ async function saveEvidenceFiles(record: Buffer, path: string): Promise<void> {
 const recordSchema = z.looseObject({ message: z.string(), policy: z.string() });
 
 function evidenceOfRecord(record: Buffer) {
-  return orFail(
-    'study-invalid',
-    'The saved copy of the server’s attestation evidence is damaged. A new copy will be saved at the next connection to the server.',
-    () => {
-      const { message, policy } = recordSchema.parse(JSON.parse(record.toString('utf8')));
-      return { ...decodeEvidence(Buffer.from(message, 'base64')), policy };
-    },
-  );
+  return orFail('study-invalid', failureMessage('evidenceCopyDamaged'), () => {
+    const { message, policy } = recordSchema.parse(JSON.parse(record.toString('utf8')));
+    return { ...decodeEvidence(Buffer.from(message, 'base64')), policy };
+  });
 }

@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { describeBytes, freeDiskBytes } from '../../../common/base/disk-space.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import { takeFolder } from '../../../common/base/folder-lock.ts';
+import { failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { type Check, caution, codeOf, failed, fine, makeCheck, notChecked } from './check.ts';
 import { diskState, lowDiskBytes } from './machine-facts.ts';
 
@@ -167,7 +168,7 @@ async function secondInstanceFinding(folder: string) {
   for (const each of await studyFolders(folder)) {
     try {
       // The lock is released immediately. A program that starts in the meantime retries for longer than this takes.
-      (await takeFolder(each, 'in use')).release();
+      (await takeFolder(each, failureMessage('dataFolderInUse'))).release();
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       if (error.code !== 'data-folder-in-use')

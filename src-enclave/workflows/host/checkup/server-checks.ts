@@ -3,7 +3,7 @@
 // possible and what to ask the help desk for.
 
 import { z } from 'zod';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { type Check, type Finding, makeCheck, noServerNamed, networkCheckTexts } from './check.ts';
 import { describeUnreached } from './describe-connection-error.ts';
@@ -28,10 +28,7 @@ const healthSchema = z.object({
 export function readServer(text: string): URL {
   const url = URL.parse(text.trim().replace(/^ws(s?):/i, 'http$1:'));
   if (url === null || !/^https?:$/.test(url.protocol) || url.hostname === '')
-    throw new Failure(
-      'option-invalid',
-      '--server must be the address in the invitation, such as wss://study.example.org:7443.',
-    );
+    throw failureFor('option-invalid', 'serverAddressNotOfInvitation');
   url.username = '';
   url.password = '';
   return url;

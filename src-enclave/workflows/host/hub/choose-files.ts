@@ -4,10 +4,11 @@
 import { z } from 'zod';
 
 import { describeBytes } from '../../../common/base/disk-space.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { isPoolingFile } from '../../../common/base/pooling-files.ts';
 import { weightFileNames, weightFilesAmong } from '../../../common/base/weight-files.ts';
+import { failureFor, phrase, quantity } from '../../../common/i18n/failure-messages.ts';
 import type { HubFile } from './hub-listing.ts';
 
 export type ChosenFile = {
@@ -61,21 +62,14 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
   if (names === undefined || (names.ending === '.bin' && gguf !== undefined)) {
     if (gguf === undefined) throw nothingToOpen(files, repo);
     if (moreGgufs.length > 0)
-      throw new Failure(
-        'option-invalid',
-        `${repo} contains ${ggufs.length} GGUF files. Specify which file to use: ${listed(ggufs)}.`,
-      );
+      throw failureFor('option-invalid', 'hubSeveralGgufs', { repo, files: ggufs.length, names: listed(ggufs) });
     return oneGguf(gguf);
   }
   const small: ChosenFile[] = [];
   const tokenizer = TOKENIZER_FILES.find((all) => all.every((name) => byName.has(name))) ?? ['tokenizer.json'];
   for (const name of ['config.json', ...tokenizer]) {
     const file = byName.get(name);
-    if (file === undefined)
-      throw new Failure(
-        'model-unsupported',
-        `${repo} has no ${name}, which is needed to use its weights. Choose a model in transformers format, or a GGUF file.`,
-      );
+    if (file === undefined) throw failureFor('model-unsupported', 'hubFileNeeded', { repo, name });
     small.push(required(file));
   }
   for (const name of ['tokenizer_config.json', 'chat_template.jinja']) {
@@ -99,15 +93,11 @@ export function shardFiles(text: string, files: readonly HubFile[], repo: string
   const index = indexSchema.safeParse(jsonOrNull(text));
   const names = index.success ? [...new Set(Object.values(index.data.weight_map))].sort() : [];
   if (names.length === 0 || names.length > MAX_SHARD_COUNT)
-    throw new Failure('model-corrupt', `The index of weight files in ${repo} cannot be read. Choose another model.`);
+    throw failureFor('model-corrupt', 'hubIndexUnreadable', { repo });
   const byName = new Map(files.map((file) => [file.path, file]));
   return names.map((name) => {
     const file = SHARD.test(name) ? byName.get(name) : undefined;
-    if (file === undefined)
-      throw new Failure(
-        'model-corrupt',
-        `The index of weight files in ${repo} lists a file that is not on the hub. Choose another model or revision.`,
-      );
+    if (file === undefined) throw failureFor('model-corrupt', 'hubIndexIncomplete', { repo });
     return weight(file, name);
   });
 }
@@ -115,34 +105,19 @@ export function shardFiles(text: string, files: readonly HubFile[], repo: string
 function namedGguf(files: readonly HubFile[], ggufs: readonly HubFile[], repo: string, wanted: string): HubFile {
   const found = ggufs.find(({ path }) => path === wanted);
   if (found !== undefined) return found;
-  if (files.some(({ path }) => path === wanted))
-    throw new Failure(
-      'option-invalid',
-      'Only GGUF files can be chosen by name. Omit the file name to download the whole model.',
-    );
-  const choice = ggufs.length === 0 ? 'It has no GGUF files.' : `Its GGUF files are: ${listed(ggufs)}.`;
-  throw new Failure('hub-missing', `${repo} has no file with that name. ${choice}`);
+  if (files.some(({ path }) => path === wanted)) throw failureFor('option-invalid', 'hubOnlyGgufByName');
+  const choice = ggufs.length === 0 ? phrase('hubNoGgufs') : phrase('hubGgufs', { names: listed(ggufs) });
+  throw failureFor('hub-missing', 'hubNoSuchFile', { repo, choice });
 }
 
 function oneGguf(file: HubFile): ChosenFiles {
-  if (GGUF_SHARD.test(file.path))
-    throw new Failure(
-      'model-unsupported',
-      'GGUF models that are split into several files are not supported. Choose a single-file model.',
-    );
+  if (GGUF_SHARD.test(file.path)) throw failureFor('model-unsupported', 'hubSplitGguf');
   return { kind: 'gguf', small: [], weights: [weight(file, 'model.gguf')], index: null };
 }
 
 function nothingToOpen(files: readonly HubFile[], repo: string): Failure {
-  if (files.some(({ path }) => PICKLED.test(path)))
-    return new Failure(
-      'model-pickled',
-      `${repo} has its weights only in an unsupported pickle format. Choose a model with safetensors, GGUF or pytorch_model.bin (from which Cloister reads only the tensors).`,
-    );
-  return new Failure(
-    'model-unsupported',
-    `${repo} contains neither model.safetensors nor a GGUF file. Choose a model in one of these formats.`,
-  );
+  if (files.some(({ path }) => PICKLED.test(path))) return failureFor('model-pickled', 'hubPickled', { repo });
+  return failureFor('model-unsupported', 'hubNoWeights', { repo });
 }
 
 function required(file: HubFile): ChosenFile {
@@ -158,10 +133,7 @@ function weight(file: HubFile, name: string): ChosenFile {
 
 function tooLarge({ path, sizeBytes }: HubFile): Failure {
   const name = path.split('/').at(-1) ?? path;
-  return new Failure(
-    'hub-invalid',
-    `${name} is too large for this kind of file (${describeBytes(sizeBytes)}). Choose another model.`,
-  );
+  return failureFor('hub-invalid', 'hubFileTooLarge', { name, size: quantity(describeBytes(sizeBytes)) });
 }
 
 function listed(files: readonly HubFile[]): string {

@@ -8,6 +8,7 @@ import { open, rm, stat, writeFile } from 'node:fs/promises';
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
 import { rename } from '../../../common/base/rename.ts';
 import { writeAll } from '../../../common/base/write-all.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import type { HubClient, HubResponse } from './hub-client.ts';
 import { LostConnection, type HubSubject } from './hub-errors.ts';
 import type { HubFile } from './hub-listing.ts';
@@ -59,10 +60,7 @@ export async function downloadFile(client: HubClient, download: FileDownload): P
   }
   if (progress.hash.digest('hex') !== file.digest.hex) {
     await rm(part, { force: true });
-    throw new Failure(
-      'hub-hash-mismatch',
-      `${nameOf(file)} does not match the hub's checksum, so it was deleted. Try again. If this happens again, the hub or a proxy is altering files.`,
-    );
+    throw failureFor('hub-hash-mismatch', 'hubChecksumDiffers', { name: nameOf(file) });
   }
   await rename(part, path);
 }
@@ -113,9 +111,7 @@ async function transfer(client: HubClient, download: FileDownload, progress: Pro
     // If a body with a Content-Length ended normally, the server has no more bytes to send.
     if (progress.done < file.sizeBytes && response.headers.has('content-length')) throw notAsListed(file);
     if (progress.done < file.sizeBytes)
-      throw new LostConnection(
-        `The connection was lost while downloading ${nameOf(file)}. Try again to resume the download.`,
-      );
+      throw new LostConnection(failureMessage('hubDownloadLost', { name: nameOf(file) }));
     await target.sync();
   } finally {
     await response.discard();
@@ -158,8 +154,5 @@ function nameOf({ path }: HubFile): string {
 }
 
 function notAsListed(file: HubFile): Failure {
-  return new Failure(
-    'hub-invalid',
-    `${nameOf(file)} does not have the size that the hub lists. Try again. If this happens again, the hub or a proxy is altering files.`,
-  );
+  return failureFor('hub-invalid', 'hubSizeDiffers', { name: nameOf(file) });
 }

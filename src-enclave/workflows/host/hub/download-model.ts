@@ -8,6 +8,7 @@ import { dirname, basename, join } from 'node:path';
 
 import { expectRoom, type FreeBytes, freeDiskBytes } from '../../../common/base/disk-space.ts';
 import { asFailure, Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { chooseFiles, shardFiles, type ChosenFile } from './choose-files.ts';
 import { downloadFile, presentBytes } from './download-file.ts';
 import { readState, writeState, type DownloadState } from './download-state.ts';
@@ -242,8 +243,5 @@ async function presentOf(target: string, files: readonly ChosenFile[]): Promise<
 /** @throws Failure option-invalid, with a message that does not include the token. */
 function checkedToken(token: string | null): string | null {
   if (token === null || /^[\x21-\x7e]{1,4096}$/.test(token)) return token;
-  throw new Failure(
-    'option-invalid',
-    'The access token for the model hub contains invalid characters. Copy the token again.',
-  );
+  throw failureFor('option-invalid', 'hubTokenInvalid');
 }

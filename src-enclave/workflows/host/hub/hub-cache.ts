@@ -7,7 +7,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { weightFilesAmong } from '../../../common/base/weight-files.ts';
 import { PUBLIC_HUB } from './mirror.ts';
 
@@ -75,10 +75,7 @@ export async function withoutDownload(environment: Environment, id: ModelAtHub) 
   if (cached !== null)
     return { path: cached.path, origin: { hub: id.hub, repo: id.repo, revision: cached.commit } } as const;
   if (!isOffline) return null;
-  throw new Failure(
-    'hub-offline',
-    `HF_HUB_OFFLINE is set, and this computer's hub cache has no complete copy of ${id.repo}. Unset HF_HUB_OFFLINE to download the model.`,
-  );
+  throw failureFor('hub-offline', 'hubOfflineSet', { repo: id.repo });
 }
 
 const indexSchema = z.object({ weight_map: z.record(z.string(), z.string()) });

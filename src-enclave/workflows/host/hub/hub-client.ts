@@ -2,6 +2,7 @@
 // hub's own origin. It gives up on a server that falls silent, and retries a busy one after the delay that it requests.
 
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { silenceFailure, statusFailure, unreachableFailure, type HubSubject } from './hub-errors.ts';
 import { isAllowedTarget } from './mirror.ts';
 import { BUSY, patient, waitForHub, type RetryPolicy } from './retry-delay.ts';
@@ -107,7 +108,7 @@ export function createHubClient({
       if (!REDIRECTS.has(response.status)) throw statusFailure(response, subject, token !== null);
       url = redirectTarget(response.headers.get('location'), url, mirror);
     }
-    throw new Failure('hub-invalid', `The model hub ${mirror.host} redirected too many times. Try again later.`);
+    throw failureFor('hub-invalid', 'hubRedirectsEndlessly', { host: mirror.host });
   };
 
   const get: HubClient['get'] = async (url, subject, headers) => {
@@ -163,19 +164,13 @@ class Busy extends Error {
  * @param what A description such as `a response that is not JSON`.
  */
 export function invalidResponse(mirror: URL, what: string): Failure {
-  return new Failure(
-    'hub-invalid',
-    `The model hub ${mirror.host} returned ${what}. Check the hub's address, and whether a proxy is intercepting the request.`,
-  );
+  return failureFor('hub-invalid', 'hubResponseInvalid', { host: mirror.host, what });
 }
 
 function redirectTarget(location: string | null, from: URL, mirror: URL): URL {
   const url = location !== null && URL.canParse(location, from) ? new URL(location, from) : null;
   if (url === null || !isAllowedTarget(url, mirror))
-    throw new Failure(
-      'hub-invalid',
-      `The model hub ${mirror.host} redirected to an insecure address. Check the hub's address, and whether a proxy is intercepting the request.`,
-    );
+    throw failureFor('hub-invalid', 'hubRedirectInsecure', { host: mirror.host });
   return url;
 }
 

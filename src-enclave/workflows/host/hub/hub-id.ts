@@ -1,7 +1,7 @@
 // Parses a user's reference to a hub model: `org/name`, `hf:org/name` or the pasted URL of one of its pages. Everything that later becomes
 // part of a URL is strictly validated here.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { describeMirror } from './mirror.ts';
 
 type HubId = {
@@ -42,10 +42,7 @@ export function parseHubId(text: string, mirror: URL): HubId {
 /** @throws Failure option-invalid if the text is not a valid branch, tag or commit name. */
 export function checkedRevision(revision: string): string {
   if (REVISION.test(revision) && !/\.\.|\/\/|\/\./.test(revision)) return revision;
-  throw new Failure(
-    'option-invalid',
-    `${JSON.stringify(revision.slice(0, 100))} is not a valid revision. Specify a branch, tag or commit.`,
-  );
+  throw failureFor('option-invalid', 'hubRevisionInvalid', { revision: JSON.stringify(revision.slice(0, 100)) });
 }
 
 /** Returns true if this is a relative path that stays inside its folder on every platform. */
@@ -60,24 +57,17 @@ export function isInnerPath(path: string): boolean {
 function parsePage(text: string, mirror: URL): HubId {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !(PUBLIC_HOSTS.has(url.host) || url.host === mirror.host))
-    throw new Failure(
-      'option-invalid',
-      `This address does not belong to the model hub ${describeMirror(mirror)}. Enter the address of a model's page on that hub, or the model's name as org/name.`,
-    );
+    throw failureFor('option-invalid', 'hubOtherHost', { hub: describeMirror(mirror) });
   const base = url.host === mirror.host && url.pathname.startsWith(mirror.pathname) ? mirror.pathname : '/';
   const [owner = '', name = '', page, revision, ...path] = decodedParts(url.pathname.slice(base.length));
   if (owner === 'datasets' || owner === 'spaces')
-    throw new Failure(
-      'option-invalid',
-      `This is the address of a ${owner.slice(0, -1)}. Enter the address of a model's page.`,
-    );
+    throw failureFor('option-invalid', 'hubOtherKindOfPage', { kind: owner.slice(0, -1) });
   const repo = checkedRepo([owner, name]);
   const isFile = page === 'blob' || page === 'resolve' || page === 'raw';
   if (page !== undefined && page !== '' && page !== 'tree' && !isFile)
-    throw new Failure('option-invalid', `This address is not a model's page. Enter ${repo} instead.`);
+    throw failureFor('option-invalid', 'hubNotModelPage', { repo });
   const file = path.filter((part) => part !== '').join('/');
-  if (file !== '' && !isInnerPath(file))
-    throw new Failure('option-invalid', `This address does not point to a file in ${repo}. Enter ${repo} instead.`);
+  if (file !== '' && !isInnerPath(file)) throw failureFor('option-invalid', 'hubNotFilePage', { repo });
   return {
     repo,
     revision: revision === undefined || revision === '' ? null : checkedRevision(revision),
@@ -89,7 +79,7 @@ function decodedParts(path: string): readonly string[] {
   try {
     return path.split('/').map((part) => decodeURIComponent(part));
   } catch {
-    throw new Failure('option-invalid', "This address is not valid. Enter the model's name as org/name.");
+    throw failureFor('option-invalid', 'hubAddressInvalid');
   }
 }
 
@@ -97,8 +87,5 @@ function checkedRepo(parts: readonly string[]): string {
   const repo = parts.join('/');
   const isName = parts.length === 2 && parts.every((part) => NAME.test(part)) && repo.length <= 96;
   if (isName && !/--|\.\.|\.git$/.test(repo)) return repo;
-  throw new Failure(
-    'option-invalid',
-    `${JSON.stringify(repo.slice(0, 100))} is not a valid name for a model on the hub. Enter the name as org/name, as shown on the model's page.`,
-  );
+  throw failureFor('option-invalid', 'hubNameInvalid', { name: JSON.stringify(repo.slice(0, 100)) });
 }

@@ -1,7 +1,7 @@
 // Validates the address of a model hub, which is either the public hub or a hospital's mirror. Remote servers require https, and plain http
 // is allowed only on the loopback address. The same rule applies to redirects.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 
 export const PUBLIC_HUB = 'https://huggingface.co';
 
@@ -14,11 +14,7 @@ export function parseMirror(text: string): URL {
   const url = URL.canParse(trimmed) ? new URL(trimmed) : null;
   const isPlain = url !== null && url.username === '' && url.password === '' && url.search === '' && url.hash === '';
   if (!isPlain || !(url.protocol === 'https:' || (url.protocol === 'http:' && isLoopback(url))))
-    throw new Failure(
-      'option-invalid',
-      'The address of the model hub is not valid. It must begin with https:// and contain no user name, ' +
-        'password or query. http:// is allowed only for this computer (127.0.0.1, localhost).',
-    );
+    throw failureFor('option-invalid', 'hubMirrorInvalid');
   if (!url.pathname.endsWith('/')) url.pathname += '/';
   return url;
 }

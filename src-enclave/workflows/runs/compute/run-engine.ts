@@ -5,7 +5,7 @@ import { createExecutor, type Computing } from '../../../ml/engine/choose-engine
 import type { Executor } from '../../../ml/engine/executor.ts';
 import { OnDemandExecutor } from '../../../ml/engine/on-demand-executor.ts';
 import { arenaBudget } from '../../../ml/engine/wasm/plan/fitting-plan.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
@@ -47,11 +47,7 @@ function simulationStepBytes({ config }: Checkpoint): number | undefined {
 /** Opens an engine in this process, without accelerators. @throws Failure option-invalid for a shielded run. */
 export const openPlainEngine: OpenEngine = async (checkpoint, choice) => {
   const { hospitals, shielding, computing } = choice;
-  if (shielding !== null)
-    throw new Failure(
-      'option-invalid',
-      'This process cannot use an accelerator for shielded training. Start or resume the run on the command line, with cloister train or cloister simulate.',
-    );
+  if (shielding !== null) throw failureFor('option-invalid', 'shieldingUnavailable');
   const stepBytes = hospitals === undefined ? undefined : simulationStepBytes(checkpoint);
   const threads = engineThreads(choice, checkpoint.config);
   const executor = new OnDemandExecutor(() =>

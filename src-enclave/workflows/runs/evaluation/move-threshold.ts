@@ -5,8 +5,8 @@
 import { existsSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { Failure, whileDoing } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { whileDoing } from '../../../common/base/failure.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { withFolderLock } from '../../../common/base/folder-lock.ts';
 import { readDecision, writeDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { caseFigures, withConfusion } from '../../../common/schemas/results/case-figures.ts';
@@ -31,10 +31,7 @@ export type Moved = { readonly decision: Fitted; readonly test: Metrics | null }
 /** Reads an adapter's decision rule. @throws Failure adapter-invalid; option-invalid if the model has no threshold. */
 export function thresholdOf(adapter: string): Fitted {
   if (!existsSync(join(adapter, 'adapter_model.safetensors')))
-    throw new Failure(
-      'adapter-invalid',
-      `No adapter was found at ${adapter}. Specify a run folder or an adapter folder.`,
-    );
+    throw failureFor('adapter-invalid', 'adapterNotFound', { path: adapter });
   const decision = readDecision(adapter);
   if (decision === null || decision.finding === null) throw failureFor('option-invalid', 'noThreshold');
   return { ...decision, finding: decision.finding };
@@ -95,7 +92,7 @@ function resultAt(events: readonly RunEvent[], decision: Fitted): readonly RunEv
 }
 
 async function moveInStudy(folder: string, adapter: string, decision: Fitted): Promise<Metrics | null> {
-  const inUse = 'Another process is using this study folder. Close that process first.';
+  const inUse = failureMessage('studyFolderInUse');
   return await withFolderLock(folder, inUse, async () => {
     const events = (await eventsOfFolder(folder)).map(({ event }) => event);
     const before = events.filter((event) => event.kind === 'evaluation').findLast(isAsTrained);

@@ -6,7 +6,7 @@ import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { Failure } from '../../../common/base/failure.ts';
 import { findColumn } from '../../../data/readers/column-names.ts';
-import { fieldFailure, type Form } from '../../../common/schemas/tasks/fields/form.ts';
+import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import { variableOf } from '../../../common/schemas/datasets/redcap-keys.ts';
@@ -30,6 +30,9 @@ export type PatientOptions = {
 
 const invalid = (message: string): Failure => new Failure('option-invalid', message);
 
+/** `problem` continues the sentence that begins with the field's name. */
+const fieldFailure = (name: string, problem: string): Failure => invalid(`The field "${name}" ${problem}`);
+
 function rulesOf({ fields }: Form, written: string): readonly Rule[] {
   const names = fields.map(({ name }) => name);
   const given = new Map<string | null, Rule>();
@@ -43,11 +46,7 @@ function rulesOf({ fields }: Form, written: string): readonly Rule[] {
       throw invalid(`--per-patient must be ${ruleNames.join(', ')}, or a list such as last,${names[0]}=first.`);
     const field = name === undefined ? null : findColumn(names, name);
     if (field === undefined)
-      throw fieldFailure(
-        name ?? '',
-        `is not in this model’s form, whose fields are ${names.join(', ')}.`,
-        'option-invalid',
-      );
+      throw fieldFailure(name ?? '', `is not in this model’s form, whose fields are ${names.join(', ')}.`);
     given.set(field, rule);
   }
   return fields.map(({ name, type }) => {
@@ -57,7 +56,6 @@ function rulesOf({ fields }: Form, written: string): readonly Rule[] {
     throw fieldFailure(
       name,
       `${rule ? `has no ${rule} value` : 'has no rule'}. Add ${name}=first or ${name}=last to --per-patient.`,
-      'option-invalid',
     );
   });
 }
@@ -89,11 +87,7 @@ export function patientOptions(
   if (isWorkbook) throw invalid('REDCap imports CSV files. Give --out a name that ends in .csv.');
   const foreign = (project ?? form).fields.find(({ name }) => !/^[a-z][a-z\d_]*$/.test(name));
   if (foreign)
-    throw fieldFailure(
-      foreign.name,
-      'is not a REDCap variable name. Give the project’s data dictionary as --schema.',
-      'option-invalid',
-    );
+    throw fieldFailure(foreign.name, 'is not a REDCap variable name. Give the project’s data dictionary as --schema.');
   return { rules: rulesOf(form, perPatient), recordId: (project ?? form).recordId ?? id, ...(project && { project }) };
 }
 

@@ -7,13 +7,13 @@ import { cellReader, type ReadCell } from '../../../common/schemas/tasks/fields/
 import { comparable } from '../../../common/schemas/tasks/fields/comparable.ts';
 import {
   choicesOf,
-  fieldFailure,
   optionsOf,
   type Field,
   type FieldValue,
   type Form,
 } from '../../../common/schemas/tasks/fields/form.ts';
 import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { tableWriter, type Cell } from '../predict/table-formats.ts';
 import type { FilledValue } from './form-lines.ts';
 
@@ -58,11 +58,7 @@ export async function projectForm({ fields }: Form, schema: string): Promise<For
     const examples = choicesOf(own) ?? [own.type === 'number' ? 1 : own.type === 'date' ? '2000-01-31' : 'text'];
     const isLookedUp = choicesOf(own) === null && optionsOf(wanted).length > 0;
     if (!isLookedUp && examples.some((value) => convert(value) === null))
-      throw fieldFailure(
-        own.name,
-        'has a type, a unit or an option that does not fit its field in the data dictionary. Train with that dictionary as --schema.',
-        'option-invalid',
-      );
+      throw failureFor('option-invalid', 'fieldUnfitForRedcap', { name: own.name });
     return isLookedUp ? { ...wanted, type: 'text' as const, options: optionsOf(wanted) } : wanted;
   });
   return { ...form, fields: fitted };

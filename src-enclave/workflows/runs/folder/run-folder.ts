@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
 import { canonicalJson } from '../../../common/base/digest.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
+import { asFailure, hasCode, type Failure, type Phrase } from '../../../common/base/failure.ts';
 import { isLockFile, takeFolder, type FolderLock } from '../../../common/base/folder-lock.ts';
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
 import { planSchema, type RunEvent, type RunPlan } from '../../../common/schemas/results/run-events.ts';
@@ -20,6 +20,7 @@ import { deltasOfRun, removeServerWeights } from './server-files.ts';
 import { referencesIn, withReferences } from '../../../federation/shared/sparse-deltas.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
 import { sealFolder } from '../../../common/base/sealed-folders.ts';
+import { failureFor, failureMessage, phrase, terminalOr } from '../../../common/i18n/failure-messages.ts';
 import { isPlainInRun } from '../../../security/storage/plain-files.ts';
 
 const writing = (path: string): string => `writing the run folder ${path}`;
@@ -29,11 +30,7 @@ export async function asRunFailure<T>(path: string, work: Promise<T>): Promise<T
     return await work;
   } catch (error) {
     if (hasCode(error, 'EEXIST', 'ENOTDIR'))
-      throw new Failure(
-        'option-invalid',
-        `The run folder ${path} cannot be created, because it or one of its parents is a file. Choose another folder with --out.`,
-        { cause: error },
-      );
+      throw failureFor('option-invalid', 'runFolderIsFile', { path }, { cause: error });
     throw asFailure(error, writing(path));
   }
 }
@@ -43,13 +40,7 @@ export const appFiles = { run: 'app-run.json', source: 'source' } as const;
 const ofApp: ReadonlySet<string> = new Set(Object.values(appFiles));
 
 async function takeRun<T>(path: string, work: (lock: FolderLock) => Promise<T>): Promise<T> {
-  const lock = await asRunFailure(
-    path,
-    takeFolder(
-      path,
-      `Another process is using the run in ${path}. Wait for that process to finish or stop it, then try again.`,
-    ),
-  );
+  const lock = await asRunFailure(path, takeFolder(path, failureMessage('runInUse', { path })));
   try {
     return await work(lock);
   } catch (error) {
@@ -95,7 +86,7 @@ export class RunFolder {
       const names = (await readdir(path)).filter((name) => !ofApp.has(name) && !isLockFile(name));
       if (names.length > 0) {
         const other = names.includes('options.json') ? `, or resume the existing run with --resume ${path}` : '';
-        throw new Failure('run-exists', `The folder ${path} is not empty. Choose another folder with --out${other}.`);
+        throw failureFor('run-exists', 'runFolderNotEmpty', { path, other: terminalOr(other) });
       }
       await writeFileAtomically(join(path, 'options.json'), `${JSON.stringify(options, null, 2)}\n`);
       await writeFileAtomically(join(path, 'plan.json'), `${JSON.stringify(plan, null, 2)}\n`);
@@ -141,14 +132,10 @@ export class RunFolder {
     const entry = await (await openJournal(path, 'state')).read();
     const state = entry ? decodeRunState(entry.bytes, deltasOfRun(path)) : initialRunState(inputsSha256);
     const isRemasked = state.inputsSha256 !== inputsSha256;
-    if (isRemasked && !hasOtherRedactionVersion(saved, plan)) throw changed(path, 'the split or the tokenizer');
+    if (isRemasked && !hasOtherRedactionVersion(saved, plan)) throw changed(path, phrase('changedSplit'));
     const file = join(path, 'metrics.jsonl');
     const size = existsSync(file) ? (await stat(file)).size : 0;
-    if (size < state.eventsBytes)
-      throw new Failure(
-        'run-invalid',
-        `metrics.jsonl in ${path} is shorter than recorded in the run's journal. Start a new run with a different --out.`,
-      );
+    if (size < state.eventsBytes) throw failureFor('run-invalid', 'runEventsCut', { path });
     if (size > 0) await asRunFailure(path, truncate(file, state.eventsBytes));
     const folder = await RunFolder.#open(path, lock, state.eventsBytes, state.isFinished ? null : key);
     return { folder, state, isRemasked };
@@ -165,8 +152,7 @@ export class RunFolder {
     const { folder, state } = await takeRun(path, async (lock) => {
       const entry = await (await openJournal(path, 'state')).read();
       const ended = entry && decodeRunState(entry.bytes);
-      if (ended?.isFinished !== true)
-        throw new Failure('run-invalid', `The run in ${path} has not finished. Finish it with --resume first.`);
+      if (ended?.isFinished !== true) throw failureFor('run-invalid', 'runUnfinished', { path });
       await asRunFailure(path, truncate(join(path, 'metrics.jsonl'), ended.eventsBytes));
       return { folder: await RunFolder.#open(path, lock, ended.eventsBytes, null), state: ended };
     });
@@ -222,11 +208,8 @@ function finishedState({ shared, ...state }: RunState): RunState {
   return { ...state, shared: hasReferences ? null : shared, progress: null, coordinator: null, best: null, folds: [] };
 }
 
-function changed(path: string, what: string): Failure {
-  return new Failure(
-    'run-invalid',
-    `The run in ${path} cannot be resumed, because ${what} has changed since the run started. Undo the change, or start a new run with a different --out.`,
-  );
+function changed(path: string, what: Phrase): Failure {
+  return failureFor('run-invalid', 'runChanged', { path, what });
 }
 
 /** Returns true if the version of the identifier check has changed. A file is redacted again at every start, by the current version. */
@@ -250,9 +233,7 @@ export async function readRunPlan(path: string): Promise<RunPlan> {
   try {
     return planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
   } catch (error) {
-    throw new Failure('run-invalid', `plan.json in ${path} is damaged. Start a new run with a different --out.`, {
-      cause: asFailure(error, `reading ${file}`),
-    });
+    throw failureFor('run-invalid', 'runPlanDamaged', { path }, { cause: asFailure(error, `reading ${file}`) });
   }
 }
 
@@ -261,12 +242,12 @@ async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
   const file = join(path, 'plan.json');
   if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
   const saved = await readRunPlan(path);
-  if (saved.model.sha256 !== plan.model.sha256) throw changed(path, 'the model');
+  if (saved.model.sha256 !== plan.model.sha256) throw changed(path, phrase('changedModel'));
   if (saved.data.sha256 !== plan.data.sha256 || saved.data.name !== plan.data.name)
-    throw changed(path, `the data file ${saved.data.name}`);
+    throw changed(path, phrase('changedDataFile', { name: saved.data.name }));
   const { truncated } = (hasOtherRedactionVersion(saved, plan) ? saved : plan).data;
   if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
-    throw changed(path, 'the split, the tokenizer or the Cloister version');
+    throw changed(path, phrase('changedSplitOrVersion'));
   return saved;
 }
 
@@ -281,26 +262,16 @@ export async function readRunOptions(
   command: RunPlan['command'],
 ): Promise<Readonly<Record<string, unknown>>> {
   const file = join(path, 'options.json');
-  if (!existsSync(file))
-    throw new Failure(
-      'run-missing',
-      `There is no run to resume in ${path}. Specify a run folder, or remove --resume to start a new run.`,
-    );
+  if (!existsSync(file)) throw failureFor('run-missing', 'noRunToResume', { path });
   let options: z.infer<typeof optionsSchema>;
   try {
     options = optionsSchema.parse(JSON.parse(await readFile(file, 'utf8')));
   } catch (error) {
-    throw new Failure('run-invalid', `options.json in ${path} is damaged. Start a new run with a different --out.`, {
-      cause: asFailure(error, `reading ${file}`),
-    });
+    throw failureFor('run-invalid', 'runOptionsDamaged', { path }, { cause: asFailure(error, `reading ${file}`) });
   }
   // Only a simulation has hospitals.
   const made = 'hospitals' in options ? 'simulate' : 'train';
-  if (made !== command)
-    throw new Failure(
-      'option-invalid',
-      `The run in ${path} was created by cloister ${made}. Resume it with cloister ${made} --resume ${path}.`,
-    );
+  if (made !== command) throw failureFor('option-invalid', 'runOfOtherKind', { path, command: made });
   // These defaults describe earlier releases, whose runs did not record these options. They used float32, no restarts and a new classifier,
   // and split the data by row rather than by person. Their simulations trained in rounds with plain FedAvg.
   const unsaid = {
@@ -343,7 +314,6 @@ function formerSampleOptions(options: Readonly<Record<string, unknown>>): Readon
 export async function newestRun(runs: string): Promise<string> {
   const names = existsSync(runs) ? await readdir(runs) : [];
   const candidates = names.filter((name) => existsSync(join(runs, name, 'options.json'))).sort();
-  if (candidates.length === 0)
-    throw new Failure('run-missing', `There is no run to resume in ${runs}. Remove --resume to start a new run.`);
+  if (candidates.length === 0) throw failureFor('run-missing', 'noRunsToResume', { path: runs });
   return join(runs, expectDefined(candidates.at(-1), 'run'));
 }

@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
 import {
   coordinatorStateSchema,
@@ -204,10 +204,6 @@ export function decodeRunState(bytes: Uint8Array, deltas?: DeltaFiles): RunState
       },
     };
   } catch (error) {
-    throw new Failure(
-      'run-invalid',
-      'This version of Cloister cannot read the run’s saved state. Start the run again in a new folder.',
-      { cause: error },
-    );
+    throw failureFor('run-invalid', 'runStateUnreadable', {}, { cause: error });
   }
 }

@@ -1,6 +1,5 @@
 // Decides how a run or study reads its texts (token limit, windows, system prompt), from the user's options and the model's context length.
 
-import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { distilledModelOf, isClinicalClassifier, notesModel } from '../../../common/options/built-in-models.ts';
@@ -112,7 +111,7 @@ export function chooseReading(chosen: Chosen, model: Model): Reading {
   const { system, thinking, patientLevel, form } = chosen;
   const question = chosen.question?.trim();
   if (question === '' || (question?.length ?? 0) > maxQuestionLength)
-    throw new Failure('option-invalid', `--question must have 1 to ${maxQuestionLength} characters.`);
+    throw failureFor('option-invalid', 'questionLength', { limit: String(maxQuestionLength) });
   const window = question === undefined ? windowFor(name ?? '', task) : askedWindow;
   const reading: Reading =
     hasFields(task) && !isEncoder(model.config)
@@ -128,7 +127,7 @@ export function chooseReading(chosen: Chosen, model: Model): Reading {
           : forLabels(window, maxTokens, model);
   expectRoom(model, reading);
   if (thinking === true && !supports(task, 'system-prompt'))
-    throw new Failure('option-invalid', `The task ${task} does not support --thinking. Remove that option.`);
+    throw failureFor('option-invalid', 'thinkingUnsupported', { task });
   return withSystem(
     {
       ...reading,
@@ -191,10 +190,6 @@ export function readingForInference(
 /** @throws Failure option-invalid if one sequence with these token limits would exceed the model's context length. */
 export function expectRoom({ config, virtualTokens }: Model, { maxTokens, window }: Reading): void {
   const room = config.maxPositions - virtualTokens;
-  if (room < 8)
-    throw new Failure(
-      'option-invalid',
-      `--virtual-tokens must be at most ${config.maxPositions - 8} for this model, to leave room for the text.`,
-    );
+  if (room < 8) throw failureFor('option-invalid', 'virtualTokensTooMany', { limit: String(config.maxPositions - 8) });
   if ((window ?? maxTokens) > room) throw failureFor('option-invalid', 'limitTooHigh', { limit: room });
 }

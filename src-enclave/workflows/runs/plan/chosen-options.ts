@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, terminalOr } from '../../../common/i18n/failure-messages.ts';
 import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
 import { splitBeside } from '../run-data.ts';
 import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts';
@@ -50,10 +50,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
       name in saved &&
       !isDeepStrictEqual(saved[name], JSON.parse(JSON.stringify(current[name] ?? null)))
     ) {
-      throw new Failure(
-        'option-invalid',
-        `${flagOf(name)} differs from the value saved for the run in ${path}. Remove the option to resume that run, or start a new run.`,
-      );
+      throw failureFor('option-invalid', 'runOptionDiffers', { flag: terminalOr(flagOf(name)), path });
     }
   }
   const kept = Object.fromEntries(

@@ -2,7 +2,7 @@
 
 import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { adapterHash } from '../../../federation/shared/adapter-hash.ts';
 import { loadAdapter, readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
@@ -33,8 +33,7 @@ export async function flagsOfAdapter(
     ...(question !== undefined && { question }),
   };
   const made = definition.adapterConfig;
-  if (made.kind === 'ia3')
-    throw new Failure('adapter-mismatch', 'Cloister can run IA3 adapters but cannot train them. Remove --from.');
+  if (made.kind === 'ia3') throw failureFor('adapter-mismatch', 'ia3NotTrainable');
   if (made.kind === 'head') return { ...base, adapter: made.kind };
   if (made.kind !== 'lora') return { ...base, adapter: made.kind, virtualTokens: String(made.virtualTokens) };
   return {
@@ -66,25 +65,19 @@ export function beginFrom(
 ): string {
   expectMayTake(from);
   const earlier = loadAdapter(adapterFolder(from), checkpoint.config, checkpoint.weights);
-  const mismatch = (what: string): Failure =>
-    new Failure('adapter-mismatch', `Training cannot start from ${from}: ${what}.`);
   if (earlier.sidecar !== null && earlier.sidecar.baseModelSha256 !== checkpoint.sha256())
-    throw mismatch(`the adapter was trained on different weights from those of ${checkpoint.name}. Remove --model`);
+    throw failureFor('adapter-mismatch', 'fromOtherWeights', { from, model: checkpoint.name });
   if (earlier.changed.size > 0 || earlier.definition.sparseRows !== null)
-    throw mismatch(
-      'the adapter modifies the weights of its base model. Export it as a merged model, and train on that model',
-    );
-  const other =
-    'Remove --adapter, --rank, --alpha, --targets, --frozen-layers and --cut, so that they are read from the adapter';
+    throw failureFor('adapter-mismatch', 'fromChangedWeights', { from });
   if (!isDeepStrictEqual(scaleOf(earlier.definition.adapterConfig), scaleOf(definition.adapterConfig)))
-    throw mismatch(`the adapter has a different type or scaling. ${other}`);
+    throw failureFor('adapter-mismatch', 'fromOtherType', { from });
   const { head } = earlier.definition;
   const hasSameHead = isDeepStrictEqual(earlier.sidecar?.labels, labels);
   for (const [name, { shape, values }] of earlier.parameters) {
     if (head.kind === 'classification' && name.includes(`${head.module}.`) && !hasSameHead) continue;
     const entry = definition.layout.entries.find((one) => one.name === name);
     if (entry === undefined || !isDeepStrictEqual(entry.shape, shape))
-      throw mismatch(`the tensor ${name} does not match the new adapter. ${other}`);
+      throw failureFor('adapter-mismatch', 'fromOtherTensor', { from, tensor: name });
     initial.set(values, entry.offset);
     // The classifier of an entity model without a window head becomes the middle of the new one, so that its predictions stay the same.
     const window = definition.layout.entries.find(

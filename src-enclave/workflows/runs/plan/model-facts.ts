@@ -10,7 +10,7 @@ import { askedFrozenLayers, statedSettings, type Recipe } from '../../../ml/reci
 import { hasLinearHead } from '../../../ml/training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../../../ml/training/head-first/head-plan.ts';
 import { defineModel, expectCut, initialParameters, openNamedModel } from '../run-model.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { createExecutor, type Computing } from '../../../ml/engine/choose-engine.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { withSession } from '../../../federation/local/open-model.ts';
@@ -36,10 +36,7 @@ export function defineRecipeModel(
 /** @throws Failure option-invalid if the options leave no layer to train. */
 export function expectAskedLayers(options: Omit<RecipeOptions, 'classes' | 'reading'>, layers: number): void {
   if ((options.frozenLayers ?? 0) >= layers)
-    throw new Failure(
-      'option-invalid',
-      `--frozen-layers must be at most ${layers - 1} for this model, so that at least one layer is trained.`,
-    );
+    throw failureFor('option-invalid', 'frozenLayersTooMany', { limit: layers - 1 });
   expectCut(options.federation?.split?.cut ?? askedFrozenLayers(options) ?? 0, layers);
 }
 

@@ -1,7 +1,6 @@
 // Plans DP-SGD for a run: it derives the sampling rate, the steps and the noise from the target ε. A setup for which differential privacy
 // would not hold is refused before training begins.
 
-import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { noiseKeyIn } from '../../../security/privacy/noise-key.ts';
@@ -32,11 +31,7 @@ export function expectDpCompatible(definition: ModelDefinition): void {
     definition.program({ batch: 4, tokens: 32, labelled }, 'train-by-person');
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
-    throw new Failure(
-      'option-invalid',
-      '--epsilon needs an adapter that supports per-patient gradients. Use --adapter lora, prefix, prompt or head, without --dora, --projection, --spf or --targets embeddings.',
-      { cause: error },
-    );
+    throw failureFor('option-invalid', 'privacyNeedsOtherAdapter', {}, { cause: error });
   }
 }
 

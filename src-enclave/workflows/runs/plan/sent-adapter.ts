@@ -1,7 +1,7 @@
 // Decides in which form a study's adapter is sent, and refuses one that no message or disk can hold.
 
 import { expectRoom } from '../../../common/base/disk-space.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import type { StudyTerms } from '../../../common/schemas/study/study.ts';
@@ -27,14 +27,8 @@ export function expectSendable(definition: Trained, start: Start = {}): void {
   const detached = detachedNames(definition, start);
   const bytes = bytesOf(definition, (name) => !detached.has(name));
   if (bytes + largestHeaderBytes <= largestFrameBytes) return;
-  const remedy =
-    definition.sparseParameterNames.size > detached.size
-      ? 'Choose a smaller --spf, or start a split study or simulation on the command line.'
-      : 'Choose a smaller --rank or fewer --targets.';
-  throw new Failure(
-    'option-invalid',
-    `This adapter is ${Math.round(bytes / 1e6)} MB, but a study can send at most 512 MiB. ${remedy}`,
-  );
+  const remedy = phrase(definition.sparseParameterNames.size > detached.size ? 'smallerSpf' : 'smallerRank');
+  throw failureFor('option-invalid', 'adapterTooLargeToSend', { megabytes: String(Math.round(bytes / 1e6)), remedy });
 }
 
 /** Checks that a simulation's server can store SPF's deltas in `folder`. @throws Failure disk-full. */

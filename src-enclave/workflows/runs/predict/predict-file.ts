@@ -5,7 +5,7 @@
 import { basename } from 'node:path';
 import { sha256Hex, sha256OfJson } from '../../../common/base/digest.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { asFailure, Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import { asFailure, throwIfCancelled } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { prefetchOne } from '../../../common/base/prefetch.ts';
 import type { ReadControls } from '../../../data/readers/source-types.ts';
@@ -67,10 +67,7 @@ export async function planPrediction(
 ): Promise<PredictionJob> {
   expectTexts(model, request.columns.pair !== null, '--pair');
   if (request.hasSources && (!responds(model.task) || model.profile?.restatesInput === false))
-    throw new Failure(
-      'option-invalid',
-      '--sources needs a generative model whose responses restate their input, as summaries do. Remove that option.',
-    );
+    throw failureFor('option-invalid', 'sourcesUnsupported');
   if (model.form !== undefined && request.columns.label !== null)
     throw failureFor('option-invalid', 'formWithoutTruth');
   const survey = await surveyRows({ ...request, hasOrigins: Boolean(request.patients) }, model, controls);
@@ -201,10 +198,7 @@ async function modelToResume(
       if (!isSame) await other.dispose();
     }
   }
-  throw new Failure(
-    'run-exists',
-    'The saved rows were predicted with a different arithmetic, computer or release, and this run gives other results for them. Resume with the --arithmetic of the first run, or start again with --overwrite and without --resume.',
-  );
+  throw failureFor('run-exists', 'predictionsDiffer');
 }
 
 const nothingCounted = (labels: readonly string[]): Counted => ({

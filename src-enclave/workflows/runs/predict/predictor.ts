@@ -1,6 +1,6 @@
 // Opens a trained model for inference, together with the settings that determine how it reads a text.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, terminalOr } from '../../../common/i18n/failure-messages.ts';
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
@@ -66,11 +66,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
     // Earlier releases, which did not record their redaction settings, used the `padded` style.
     const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
     const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');
-    if (choice.maxNewTokens && !isGenerative(task))
-      throw new Failure(
-        'option-invalid',
-        '--max-new-tokens needs a model that generates free text. Remove that option.',
-      );
+    if (choice.maxNewTokens && !isGenerative(task)) throw failureFor('option-invalid', 'responseLimitUnused');
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
     const computing = await inferenceComputing(checkpoint, choice);
     const threads = engineThreads(choice, checkpoint.config);
@@ -110,10 +106,5 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
 /** @throws Failure option-invalid if a second text is missing for a pair task, or is given for any other task. */
 export function expectTexts(model: ModelFacts, isGiven: boolean, second: string): void {
   if (isGiven === hasPair(model.task)) return;
-  throw new Failure(
-    'option-invalid',
-    isGiven
-      ? `This adapter was trained on single texts. Remove ${second}.`
-      : `This adapter was trained on text pairs. Specify ${second} as well.`,
-  );
+  throw failureFor('option-invalid', isGiven ? 'secondTextUnused' : 'secondTextNeeded', { second: terminalOr(second) });
 }

@@ -6,7 +6,7 @@ import type { Tally } from '../../../common/schemas/results/predictions.ts';
 import { unsureBelow } from '../../../common/schemas/results/predictions.ts';
 import { moved, toCodePoints, type Span } from '../../../common/schemas/tasks/spans/offsets.ts';
 import { checkedSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { givenSpans } from './found-spans.ts';
 import { labelIn, type NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
@@ -16,7 +16,11 @@ import type { Cell } from './table-formats.ts';
 function trueSpans({ row, text, truth }: NewRow): readonly Span[] {
   if (truth === null || truth.trim() === '' || text.trim() === '') return [];
   const checked = checkedSpans(truth, text);
-  if ('wrong' in checked) throw new Failure('data-invalid', `Row ${row}: ${checked.wrong}`);
+  if ('wrong' in checked)
+    throw failureFor('data-invalid', 'inRow', {
+      row: String(row),
+      problem: englishOr(checked.wrong, phrase('badAnnotation')),
+    });
   return checked.spans;
 }
 

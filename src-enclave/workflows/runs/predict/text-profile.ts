@@ -8,6 +8,7 @@ import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
 import { orFail } from '../../../common/base/failure.ts';
 import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
 import { dot, meanOf } from '../../../common/base/sums.ts';
+import { failureMessage } from '../../../common/i18n/failure-messages.ts';
 import {
   profileDimensions,
   textProfileSchema,
@@ -165,6 +166,6 @@ export async function writeProfile(folder: string, profile: TextProfile | null):
 export async function readProfile(folder: string): Promise<TextProfile | null> {
   const text = await readTextIfThere(join(folder, profileFileName));
   if (text === null) return null;
-  const damaged = `${profileFileName} in ${basename(folder)} is damaged. Export the adapter again, or delete that file.`;
+  const damaged = failureMessage('profileDamaged', { file: profileFileName, folder: basename(folder) });
   return orFail('adapter-invalid', damaged, () => textProfileSchema.parse(JSON.parse(text)));
 }

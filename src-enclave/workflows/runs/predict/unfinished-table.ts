@@ -11,6 +11,7 @@ import { Failure, hasCode, orFail } from '../../../common/base/failure.ts';
 import { takeFolder } from '../../../common/base/folder-lock.ts';
 import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
 import { rename } from '../../../common/base/rename.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { tallySchema } from '../../../common/schemas/results/predictions.ts';
 import type { TableWriter } from './table-formats.ts';
 
@@ -44,37 +45,24 @@ export type UnfinishedTable = {
 export const unfinishedFolder = (path: string): string => `${path}.unfinished`;
 const stateFile = (path: string): string => join(unfinishedFolder(path), 'state.json');
 
-const noFile = (path: string): Failure =>
-  new Failure('option-invalid', `${path} is not a valid file path. Specify a file name for the predictions.`);
+const noFile = (path: string): Failure => failureFor('option-invalid', 'predictionsPathInvalid', { path });
 
 /** @throws Failure run-exists, option-invalid. */
 export function expectFreePlace({ path, resumes, overwrites }: TablePlace): void {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found?.isFile() === false || /[\\/]$/.test(path)) throw noFile(path);
   if (overwrites) return;
-  if (found !== undefined)
-    throw new Failure(
-      'run-exists',
-      `${path} already exists. Choose another file name, or replace the file with --overwrite.`,
-    );
-  if (!resumes && existsSync(stateFile(path)))
-    throw new Failure(
-      'run-exists',
-      `An earlier prediction for ${path} was interrupted. Continue it with --resume, or start again with --overwrite.`,
-    );
+  if (found !== undefined) throw failureFor('run-exists', 'predictionsExist', { path });
+  if (!resumes && existsSync(stateFile(path))) throw failureFor('run-exists', 'predictionsInterrupted', { path });
 }
 
 async function earlierState(path: string, job: string, lines: string): Promise<z.infer<typeof stateSchema> | null> {
   const text = await readTextIfThere(stateFile(path));
   if (text === null) return null;
-  const remedy = 'Choose another file name, or start again with --overwrite and without --resume.';
-  const damaged = `${unfinishedFolder(path)} is damaged. ${remedy}`;
+
+  const damaged = failureMessage('predictionsDamaged', { folder: unfinishedFolder(path) });
   const state = orFail('run-exists', damaged, () => stateSchema.parse(JSON.parse(text)));
-  if (state.job !== job)
-    throw new Failure(
-      'run-exists',
-      `The prediction for ${path} was started with different rows, columns or a different adapter. ${remedy}`,
-    );
+  if (state.job !== job) throw failureFor('run-exists', 'predictionsOfOtherJob', { path });
   if (!existsSync(lines) || (await stat(lines)).size < state.sizeBytes) throw new Failure('run-exists', damaged);
   return state;
 }
@@ -97,10 +85,7 @@ export async function openTable(
     throw hasCode(error, 'EEXIST', 'ENOTDIR') ? noFile(path) : error;
   });
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const lock = await takeFolder(
-    folder,
-    `Another process is writing ${path}. Wait for it to finish, or choose another file name.`,
-  );
+  const lock = await takeFolder(folder, failureMessage('predictionsInUse', { path }));
   try {
     const earlier = place.resumes ? await earlierState(path, job, lines) : null;
     if (earlier === null) {

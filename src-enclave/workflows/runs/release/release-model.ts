@@ -3,7 +3,6 @@
 // have left and for memorisation, and writes the audit entry.
 
 import { basename, resolve } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
 import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { auditName } from '../../../common/schemas/datasets/audit-event.ts';
@@ -142,10 +141,7 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
 /** A comparison that could not be made has not passed. */
 function expectComparisonWaived({ allowsUnchecked }: LocalRecords): void {
   if (allowsUnchecked) return;
-  throw new Failure(
-    'vault-locked',
-    'This model lists words, and must first be compared with the models that were shared before. Unlock the stored data, for example with --passphrase-file. To skip the comparison, use cloister export --unchecked, which the audit log records.',
-  );
+  throw failureFor('vault-locked', 'releaseNeedsVault');
 }
 
 function remedyFor({ hasWords, hasEmbeddings, sidecar }: AdapterFacts): string {

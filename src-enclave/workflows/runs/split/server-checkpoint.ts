@@ -4,6 +4,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
+import { sharedMessage } from '../../../common/i18n/shared-failure.ts';
 import { digestBytes, FloatFiles } from '../../../federation/shared/float-files.ts';
 import { sharedFloats } from '../../../ml/engine/parameter-layout.ts';
 import type { TrainerSnapshot } from '../../../ml/training/trainer.ts';
@@ -23,10 +24,7 @@ const defaultPieceLength = 2 ** 23;
 export const hasCheckpoint = (folder: string): boolean => existsSync(join(folder, `${journalName}.0`));
 
 export const checkpointPieces = (folder: string): FloatFiles =>
-  new FloatFiles(
-    join(folder, 'checkpoint'),
-    'A file in the server’s folder checkpoint is missing or damaged. Restore the server’s state from a backup.',
-  );
+  new FloatFiles(join(folder, 'checkpoint'), sharedMessage('serverCheckpointDamaged'));
 
 /**
  * Returns the least disk space that a split study with these SPF deltas needs on its server: the deltas of all rounds but the last, and

@@ -373,7 +373,7 @@ describe('a download is refused:', () => {
       throw new TypeError('fetch failed', { cause });
     };
     await expect(download(hub, temporaryFolder(), { fetch: untrusting })).rejects.toThrow(
-      failing('hub-offline', /certificate .* not trusted/),
+      failing('hub-offline', /certificate .* could not be verified/),
     );
   });
 });

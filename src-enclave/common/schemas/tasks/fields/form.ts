@@ -2,7 +2,7 @@
 // depend on the extractor. Every field can be "not stated", which is null.
 
 import { z } from 'zod';
-import { Failure } from '../../../base/failure.ts';
+import { sharedFailure } from '../../../i18n/shared-failure.ts';
 import { parseUnit } from './units.ts';
 import type { Masking } from '../../datasets/masking.ts';
 import { comparable } from './comparable.ts';
@@ -128,25 +128,19 @@ export const hasDates = (form: Form | undefined): boolean => form?.fields.some((
 export const maskingFor = (form: Form | undefined, masking: Masking): Masking =>
   hasDates(form) ? { ...masking, actions: { ...masking.actions, date: 'keep' } } : masking;
 
-/** Returns the error for a field. `problem` continues the sentence that begins with the field's name. */
-export const fieldFailure = (name: string, problem: string, code: 'option-invalid' | 'data-invalid'): Failure =>
-  new Failure(code, `The field "${name}" ${problem}`);
-
 /** Validates a form that was built from a user's files. @throws Failure option-invalid, which names the field. */
 export function checkedForm(form: Form): Form {
   const names = form.fields.map(({ name }) => comparable(name));
   for (const [place, field] of form.fields.entries()) {
-    const refuse = (problem: string): Failure => fieldFailure(field.name, problem, 'option-invalid');
-    if (names.indexOf(comparable(field.name)) < place) throw refuse('occurs twice. Give each field its own name.');
+    const { name } = field;
+    if (names.indexOf(comparable(name)) < place) throw sharedFailure('option-invalid', 'fieldTwice', { name });
     if (field.type === 'number' && field.unit !== undefined && parseUnit(field.unit) === null)
-      throw refuse(`has the unknown unit "${field.unit}". Use a unit such as kg, mg/dL or /min, or remove the unit.`);
-    const [issue] = fieldSchema.safeParse(field).error?.issues ?? [];
-    if (issue) throw refuse(`is invalid (${issue.path.join('.')}: ${issue.message}). Correct it in the schema.`);
+      throw sharedFailure('option-invalid', 'fieldUnitUnknown', { name, unit: field.unit });
+    const [issue] =
+      fieldSchema.safeParse(field).error?.issues.map(({ path, message }) => `${path.join('.')}: ${message}`) ?? [];
+    if (issue) throw sharedFailure('option-invalid', 'fieldInvalid', { name, issue });
   }
   if (names.length === 0 || names.length > maxFields)
-    throw new Failure(
-      'option-invalid',
-      `A form must have 1 to ${maxFields} fields, but this one has ${names.length}. Choose its fields with --label.`,
-    );
+    throw sharedFailure('option-invalid', 'formFieldCount', { limit: String(maxFields), fields: String(names.length) });
   return formSchema.parse(form);
 }
