@@ -3,7 +3,8 @@
 
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { asFailure, Failure } from '../../src-enclave/common/base/failure.ts';
+import { asFailure } from '../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import { freeName } from '../../src-enclave/workflows/host/save-place.ts';
 import type { Client, Emit, Handlers } from '../../src-enclave/common/ipc/contract.ts';
 import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
@@ -98,11 +99,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     page: () => Promise<{ html: string }>,
   ): Promise<Saved | null> => {
     const { printToPdf } = shell;
-    if (format === 'pdf' && printToPdf === null)
-      throw new Failure(
-        'option-invalid',
-        'PDF export needs the desktop app. Export the page as HTML and print it from the browser.',
-      );
+    if (format === 'pdf' && printToPdf === null) throw failureFor('option-invalid', 'pdfNeedsDesktop');
     const { html } = await page();
     return await inSaveFolder(async (folder) => {
       const fileName = freeName(folder, name, `.${format}`);
@@ -401,19 +398,13 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
 /** Deletes an uploaded study folder and throws. An upload is a copy, and the study office's key must exist in only one place. */
 async function refuseStudyCopy(path: string): Promise<never> {
   await rm(path, { recursive: true, force: true });
-  throw new Failure(
-    'study-invalid',
-    'A study’s folder cannot be uploaded, because it contains the study office’s key, which must not be copied.',
-  );
+  throw failureFor('study-invalid', 'studyFolderUpload');
 }
 
 /** Deletes an uploaded pad book and throws. An upload is a copy, and a copy of a pad book must never be used. */
 async function refuseCopy(path: string): Promise<never> {
   await rm(path, { recursive: true, force: true });
-  throw new Failure(
-    'pad-unusable',
-    'A pad book cannot be uploaded, because it must not be copied. Move it into the “pads” folder in Cloister’s data folder.',
-  );
+  throw failureFor('pad-unusable', 'padUpload');
 }
 
 /** Runs the enclave's part of the check-up. If the enclave is unavailable, its checks are reported as not checked instead of throwing. */

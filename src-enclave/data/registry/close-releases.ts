@@ -3,7 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import { auditName } from '../../common/schemas/datasets/audit-event.ts';
 import { isSmallCount, minShownCount } from '../../common/schemas/study/count-terms.ts';
@@ -135,10 +135,11 @@ export function wordListConflict(close: readonly CloseRelease[]): string | null 
 export function expectNoWordListConflict(close: readonly CloseRelease[], remedy: string): void {
   const conflict = wordListConflict(close);
   if (conflict !== null)
-    throw new Failure(
-      'versions-too-close',
-      `${conflict} ${remedy}, or use data that differs in at least ${minShownCount} training patients.`,
-    );
+    throw failureFor('versions-too-close', 'wordListTooClose', {
+      conflict: terminalOr(conflict),
+      remedy: terminalOr(remedy),
+      minimum: minShownCount,
+    });
 }
 
 /**

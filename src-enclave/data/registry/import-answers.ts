@@ -1,7 +1,7 @@
 // Validates an import's answers against the identifier classes, which the protocol layer does not know, and builds the import's view for a
 // screen or terminal.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { identifierClasses } from '../identifiers/identifier-class.ts';
 import { suggestAnswers } from '../import/suggest.ts';
 import { PlausibilityCheck } from '../rows/plausibility.ts';
@@ -21,10 +21,10 @@ export function expectKnownClasses(answer: ImportAnswer<'identifiers'> | undefin
   const named = [...Object.keys(answer?.decisions ?? {}), ...(answer?.sitePatterns ?? []).map((one) => one.class)];
   const unknown = named.find((name) => !identifierClasses.some((known) => known === name));
   if (unknown !== undefined)
-    throw new Failure(
-      'option-invalid',
-      `The import step "identifiers" refers to the unknown class "${unknown.slice(0, 60)}". The classes are: ${identifierClasses.join(', ')}.`,
-    );
+    throw failureFor('option-invalid', 'identifierClassUnknown', {
+      name: unknown.slice(0, 60),
+      classes: identifierClasses.join(', '),
+    });
 }
 
 /** Returns the role for the audit log. No data steward takes part in an import whose sign-off is postponed. */

@@ -3,7 +3,7 @@
 
 import { basename } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure, throwIfCancelled } from '../../common/base/failure.ts';
+import { throwIfCancelled } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { defaultMasked } from '../identifiers/default-redaction.ts';
 import type { Arrangement } from '../import/arrange-rows.ts';
@@ -128,10 +128,10 @@ export class Imports {
     if (!parsed.success) {
       const [issue] = parsed.error.issues;
       const where = [step, ...(issue?.path ?? [])].join('.');
-      throw new Failure(
-        'option-invalid',
-        `The import setting ${where} is invalid: ${issue?.message ?? 'wrong format'}.`,
-      );
+      throw failureFor('option-invalid', 'importSettingInvalid', {
+        setting: where,
+        reason: issue?.message ?? 'wrong format',
+      });
     }
     const answers: ImportAnswers = { ...draft.answers, [step]: parsed.data };
     expectKnownClasses(answers.identifiers);

@@ -2,7 +2,7 @@
 // consent can receive a second signature or be withdrawn. Other records expire or are superseded.
 
 import { z } from 'zod';
-import { Failure, type Phrase, type Wording } from '../../common/base/failure.ts';
+import type { Failure, Phrase, Wording } from '../../common/base/failure.ts';
 import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import {
   missingWithdrawalSchema,
@@ -116,10 +116,7 @@ export class Records {
   get<K extends Kind>(id: string, kind: K): OfKind<K> {
     const found = this.find(id);
     if (found === null || !isOfKind(found, kind))
-      throw new Failure(
-        'record-missing',
-        `There is no ${kind} ${id} on this computer. Add it first with cloister record add.`,
-      );
+      throw failureFor('record-missing', 'governanceRecordMissing', { kind, id });
     return found;
   }
 

@@ -1,7 +1,7 @@
 // Keeps a language model open while an import is read, to detect identifiers in addition to the rules.
 
 import type { SecondDetector } from '../identifiers/second-detector.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 /**
  * Opens a local token classification model.
@@ -19,11 +19,7 @@ export async function withDetector<T>(
   work: (detector: SecondDetector | null) => Promise<T>,
 ): Promise<T> {
   if (model === null) return await work(null);
-  if (open === undefined)
-    throw new Failure(
-      'option-invalid',
-      'This import cannot use a language model to detect identifiers. Omit identifiers.model.',
-    );
+  if (open === undefined) throw failureFor('option-invalid', 'detectorUnavailable');
   const detector = await open(model);
   try {
     return await work(detector);

@@ -2,7 +2,7 @@
 // the certificate says so. The people are recorded only as keyed hashes and are never disclosed.
 
 import { orFail } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { verifierOf } from '../../security/ledger/device-key.ts';
 import type { Withdrawn } from '../../common/schemas/datasets/data-view.ts';
@@ -127,7 +127,7 @@ type CertificateVerdict = {
  * @throws Failure record-invalid if the file is not a certificate.
  */
 export function verifyCertificate(bytes: Uint8Array, key: string | null): CertificateVerdict {
-  const signed = orFail('record-invalid', 'This file is not a withdrawal certificate.', () =>
+  const signed = orFail('record-invalid', failureMessage('notACertificate'), () =>
     signedCertificateSchema.parse(parseJsonBytes(bytes)),
   );
   const { certificate, signature } = signed;

@@ -12,7 +12,6 @@ import type { WorkControls } from '../../../data/registry/import-context.ts';
 import type { Imports } from '../../../data/registry/imports.ts';
 import type { TryTraining } from '../../../data/registry/training-sample.ts';
 import { sanitiseFailure } from '../../support/sanitise-errors.ts';
-import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { namesListPath } from '../../../common/schemas/datasets/consent-reading.ts';
 import { readSchema } from '../../../data/forms/read-schema.ts';
@@ -67,15 +66,10 @@ export class ImportWork {
    */
   async answer(id: string, answers: ImportAnswers): Promise<ImportView> {
     // The renderer must not supply file paths, because the user picks every file in a dialog.
-    if (answers.fields?.labelTable !== undefined)
-      throw new Failure(
-        'option-invalid',
-        'The app cannot join a separate table of labels. Use cloister import on the command line.',
-      );
+    if (answers.fields?.labelTable !== undefined) throw failureFor('option-invalid', 'joinNotInApp');
     if (namesListPath(answers.fields?.consent)) throw failureFor('option-invalid', 'consentListPath');
     const { schema, columns: uses = {} } = answers.fields ?? {};
-    if (typeof schema === 'string')
-      throw new Failure('option-invalid', 'The app does not read a schema from a path. Choose the file in the wizard.');
+    if (typeof schema === 'string') throw failureFor('option-invalid', 'schemaByPath');
     return await this.#inTurn(async () => {
       const imports = this.#options.imports();
       // An invalid schema is refused before anything is stored or stopped.

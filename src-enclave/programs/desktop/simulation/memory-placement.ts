@@ -3,7 +3,7 @@
 
 import { EventEmitter, once } from 'node:events';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure, hasCode } from '../../../common/base/failure.ts';
+import { cancellation, hasCode } from '../../../common/base/failure.ts';
 import type { RunLinks, Tampering } from '../../../common/schemas/results/run-links.ts';
 import type { HospitalEvent } from '../../../common/schemas/study/hospital-events.ts';
 import type { RunContext } from '../../../workflows/runs/run-context.ts';
@@ -91,7 +91,7 @@ export class MemoryPlacement implements Placement {
     };
     return {
       ended: this.#takePart(name, watched, stop.signal),
-      stop: () => stop.abort(new Failure('cancelled', 'Stopped on request.')),
+      stop: () => stop.abort(cancellation()),
     };
   }
 
