@@ -3,6 +3,25 @@ import { defineConfig } from 'oxlint';
 /** The deprecated parts of docx, React Aria and the DOM that are still in use. */
 const deprecatedByOthers = ['addChildElement', 'AriaCheckbox', 'AriaSwitch', 'Radio', 'execCommand'];
 
+/** The code whose failures no screen shows, because only the command line or a server runs it. Its messages may be literal English. */
+const withoutScreen = [
+  'src-enclave/programs/{bench,cli,server}/**',
+  'src-enclave/federation/server/**',
+  'src-enclave/common/base/{cpu-features,tar-archive}.ts',
+  'src-enclave/federation/coordinators/office-orders.ts',
+  'src-enclave/ml/tasks/single-label/prevalence.ts',
+  'src-enclave/programs/hospital/study-audit.ts',
+  'src-enclave/security/ledger/deposit.ts',
+  'src-enclave/workflows/host/marks-host.ts',
+  'src-enclave/workflows/runs/evaluation/{evaluate,label-order}.ts',
+  'src-enclave/workflows/runs/fields/patient-table.ts',
+  'src-enclave/workflows/runs/predict/generate-response.ts',
+  'src-enclave/workflows/runs/provenance/retraining-parent.ts',
+  'src-enclave/workflows/runs/split/server-layers-training.ts',
+  'src-enclave/workflows/simulation/{server-child,simulated-pads}.ts',
+  'src-main/electron/check-program.ts',
+];
+
 export default defineConfig({
   plugins: ['typescript', 'import', 'unicorn', 'promise', 'vitest'],
   jsPlugins: ['./build/lint-rules.ts'],
@@ -53,6 +72,13 @@ export default defineConfig({
         'src-enclave/workflows/studies/create-study.ts',
       ],
       rules: { 'typescript/no-deprecated': 'off' },
+    },
+    { files: ['src-*/**'], rules: { 'cloister/no-literal-failure': 'error' } },
+    { files: withoutScreen, rules: { 'cloister/no-literal-failure': 'off' } },
+    // The study office's process runs these files too.
+    {
+      files: ['src-enclave/federation/server/office-*.ts', 'src-enclave/programs/cli/study-choices.ts'],
+      rules: { 'cloister/no-literal-failure': 'error' },
     },
     { files: ['src-enclave/common/base/rename.ts'], rules: { 'cloister/no-bare-rename': 'off' } },
     {

@@ -16,9 +16,23 @@ type Node = {
   readonly source?: Node | null;
   readonly specifiers?: readonly Node[];
   readonly imported?: Node;
+  readonly callee?: Node;
+  readonly arguments?: readonly Node[];
+  readonly properties?: readonly Node[];
+  readonly key?: Node;
+
+  readonly init?: Node | null;
+  readonly consequent?: Node;
+  readonly alternate?: Node;
+  readonly typeAnnotation?: Node | null;
+};
+type Scope = {
+  readonly set: ReadonlyMap<string, { readonly defs: readonly { readonly name: Node; readonly node: Node }[] }>;
+  readonly upper: Scope | null;
 };
 type Context = {
   readonly filename: string;
+  readonly sourceCode: { readonly getScope: (node: Node) => Scope };
   readonly report: (problem: { readonly node: Node; readonly message: string }) => void;
 };
 
@@ -57,6 +71,45 @@ const noBareRename = {
   }),
 };
 
+/** The functions and classes whose second argument is the message of a Failure. */
+const takersOfMessages = new Set(['Failure', 'orFail', 'takeFolder', 'withFolderLock']);
+const passedOnTexts = new Set(['message', 'reason', 'detail']);
+
+function definitionOf(name: string, scope: Scope | null): { readonly name: Node; readonly node: Node } | undefined {
+  return scope === null ? undefined : (scope.set.get(name)?.defs[0] ?? definitionOf(name, scope.upper));
+}
+
+/** True for a literal text, for the English message of another error, and for a variable or parameter that holds plain text. */
+function isPlainText(node: Node | null | undefined, scope: Scope): boolean {
+  if (node === null || node === undefined) return false;
+  if (node.type === 'MemberExpression') return passedOnTexts.has(node.property?.name ?? '');
+  if (node.type === 'ConditionalExpression')
+    return isPlainText(node.consequent, scope) || isPlainText(node.alternate, scope);
+  if (node.type !== 'Identifier') return isText(node) || node.type === 'TemplateLiteral' || node.operator === '+';
+  const definition = definitionOf(node.name ?? '', scope);
+  return (
+    definition?.name.typeAnnotation?.typeAnnotation?.type === 'TSStringKeyword' ||
+    isPlainText(definition?.node.init, scope)
+  );
+}
+
+const noLiteralFailure = {
+  create(context: Context) {
+    function check(node: Node): void {
+      const [, text, options] = node.arguments ?? [];
+      if (node.callee?.type !== 'Super' && !takersOfMessages.has(node.callee?.name ?? '')) return;
+      if (options?.properties?.some(({ key }) => key?.name === 'sentence') === true) return;
+      if (isPlainText(text, context.sourceCode.getScope(node)))
+        context.report({
+          node,
+          message:
+            'The app cannot translate this message. Take it from the catalogue with failureFor or failureMessage, or with sharedFailure in code that a server runs.',
+        });
+    }
+    return { NewExpression: check, CallExpression: check };
+  },
+};
+
 const layers = {
   create(context: Context) {
     const file = relative(`${import.meta.dirname}/..`, context.filename).replaceAll(sep, '/');
@@ -76,5 +129,10 @@ const layers = {
 
 export default {
   meta: { name: 'cloister' },
-  rules: { 'no-task-literal': noTaskLiteral, 'no-bare-rename': noBareRename, layers },
+  rules: {
+    'no-task-literal': noTaskLiteral,
+    'no-bare-rename': noBareRename,
+    'no-literal-failure': noLiteralFailure,
+    layers,
+  },
 };
