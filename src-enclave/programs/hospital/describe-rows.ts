@@ -35,12 +35,12 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
   ].flatMap<HospitalEvent>((message) => (message === null ? [] : { kind: 'status', message }));
   // An ε of the hospital's own covers only its own patients.
   const hospitals = decodeTerms(terms).privacy ? terms.hospitals.length : 1;
-  const warnings = [
-    ...(model.refusals ?? []),
+  const warnings: readonly RunWarning[] = [
+    ...(model.refusals ?? []).map(({ code, message, args }) => ({ code, message, note: { code, args } })),
     ...leakageWarnings(model.leaked),
     ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
   ];
-  return [...lines, ...warnings.map(({ code, message }) => ({ kind: 'warning', code, message }) as const)];
+  return [...lines, ...warnings.map((warning) => ({ kind: 'warning', ...warning }) as const)];
 }
 
 export function subgroupNote(

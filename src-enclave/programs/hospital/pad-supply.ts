@@ -62,5 +62,11 @@ export async function* checkPadSupply(
   const outcome = declines
     ? 'This hospital therefore declines the linear stage. If that stage is still to come, the whole study trains without it and may be much less accurate.'
     : 'Most studies use far less. If it runs out, this hospital needs another pad book from the study office.';
-  yield { kind: 'warning', code: 'pad-book-small', message: `${sayShort(left, needed, 'this study')} ${outcome}` };
+  const note = { code: declines ? 'pad-book-declines' : 'pad-book-small', args: { left, needed } };
+  yield {
+    kind: 'warning',
+    code: 'pad-book-small',
+    message: `${sayShort(left, needed, 'this study')} ${outcome}`,
+    note,
+  };
 }

@@ -9,5 +9,6 @@ export function swapWarning(
 ) {
   const names = swapped.map((label) => labels[label]).join(', ');
   const message = `${remarks['labels-swapped']} Affected labels in the ${set} set: ${names}.`;
-  return { kind: 'warning', code: 'labels-swapped', message } as const;
+  const note = { code: 'labels-swapped', args: { labels: names } };
+  return { kind: 'warning', code: 'labels-swapped', message, note } as const;
 }

@@ -1,7 +1,7 @@
 // Renders what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
 
 import { integerBits, type Arithmetic, plannedRecipe } from '../../common/schemas/results/run-events.ts';
-import { renderNote } from '../../common/i18n/note-messages.ts';
+import { renderWarning } from '../../common/i18n/warning-messages.ts';
 import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
@@ -9,7 +9,7 @@ import { combinedBy, type RunView } from '../run-view.ts';
 import { describeSplit } from '../report-messages.ts';
 import { card, definitions, type Definition } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';
-import { renderMessage, messageFor } from '../../common/i18n/sentence.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { typeSentence, formMessages } from '../../common/i18n/form-messages.ts';
 import { sayStages, stageMessages } from '../../common/i18n/stage-messages.ts';
@@ -178,11 +178,9 @@ export function warningNotes({ warnings: all, plan, language, say: { page } }: R
   // A report is shared with others and states ε. This warning gives a rare label's exact number of patients, so it is shown only on screen.
   const warnings = all.filter(({ code }) => code !== 'positives-few');
   if (warnings.length === 0) return null;
-  const { truncated, train, validation, test, maxTokens } = plan.data;
-  const args = { count: truncated, all: train + validation + test, maxTokens };
   const items = warnings.map(({ code, message, note }) => {
     const isStored = language === 'en' && !interimWarningCodes.has(code);
-    const own = isStored ? null : note ? renderNote(note, language) : messageFor(`remarks.${code}`, args, language);
+    const own = isStored ? null : renderWarning({ code, note }, language, plan);
     return html`<li>
       ${cautionMark}<span><b>${page.note}</b> ${own ?? html`<span lang="en">${message}</span>`}</span>
     </li>`;

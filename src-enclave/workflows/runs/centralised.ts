@@ -121,7 +121,8 @@ export async function* trainExtractor(
   const { length } = rowsForExtractor(form, train);
   yield* context.emit({ kind: 'status', message: `Fitting the linear extractor on ${length} texts.` });
   const message = `The linear extractor uses a sample of ${length} of the ${train.length} texts, because more would not fit into memory.`;
-  if (length < train.length) yield* context.emit({ kind: 'warning', code: 'linear-sample', message });
+  const note = { code: 'linear-sample', args: { sample: length, all: train.length } };
+  if (length < train.length) yield* context.emit({ kind: 'warning', code: 'linear-sample', message, note });
   return { parameters: context.prepared.initial, words: await fitAtSite(form, train, context), decision: null };
 }
 

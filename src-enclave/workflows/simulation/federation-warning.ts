@@ -18,8 +18,10 @@ export function federationWarning(event: ProblemEvent): Extract<RunEvent, { kind
       const { code, participant, reason } = event;
       return { kind: 'warning', code, message: `The server rejected a message from ${participant}: ${reason}` };
     }
-    case 'contribution-stands-out':
-      return { kind: 'warning', code: event.kind, message: describeOutlier(event) };
+    case 'contribution-stands-out': {
+      const note = { code: event.kind, args: { round: event.round, hospital: event.participant } };
+      return { kind: 'warning', code: event.kind, message: describeOutlier(event), note };
+    }
     case 'begun-again':
       return { kind: 'warning', code: event.kind, message: `${learnedNothing(event.steps)} ${beginsAgain}` };
   }

@@ -25,6 +25,13 @@ const folded = (isLive: boolean, more: readonly HospitalEvent[] = []): StudyProg
 const withoutTimes = ({ rounds }: StudyProgress): readonly object[] =>
   rounds.map((row) => ({ ...row, startedAtMs: null, publishedAtMs: null }));
 
+it('keeps a warning with its arguments, however often another one recurs', () => {
+  const note = { code: 'labels-swapped', args: { labels: 'yes' } };
+  const late = Array.from({ length: 30 }, () => ({ kind: 'warning', code: 'late', message: '' }) as const);
+  const { warnings } = folded(true, [{ kind: 'warning', code: 'labels-swapped', message: '', note }, ...late]);
+  expect(warnings).toMatchObject([{ code: 'labels-swapped', note }, { code: 'late' }]);
+});
+
 describe('what a study’s process tells', () => {
   it('becomes its rounds and where it stands', () => {
     expect(folded(true)).toMatchObject({

@@ -30,7 +30,9 @@ async function setUp(hasThinkingTemplate: boolean) {
   const train = async (flags: string) => {
     const end = await run(`train --model tiny --answers 0 --out one ${flags}`);
     resultOf(end);
-    const notes = end.events.flatMap((event) => (event.kind === 'warning' && event.note ? [event.note] : []));
+    const notes = end.events.flatMap((event) =>
+      event.kind === 'warning' && event.code === 'data-note' && event.note ? [event.note] : [],
+    );
     const sidecar = readFileSync(join(folder, 'one/adapter/cloister.json'), 'utf8');
     return { notes: notes.map(({ code, args }) => `${code} ${args['count']}`), thinks: sidecar.includes('"thinking"') };
   };

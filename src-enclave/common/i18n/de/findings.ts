@@ -154,4 +154,41 @@ export const remarks = {
   'comparisons-skipped':
     'Die Vergleiche mit lokalem und zentralem Training wurden übersprungen. Sie trainieren ohne Differential Privacy, und dieser Datensatz hat ein Privacy-Budget.',
   'permission-ends': 'Die Erlaubnis zur Nutzung dieses Datensatzes läuft bald ab. Läufe werden dann beendet.',
+  'people-few':
+    'Die Daten enthalten für dieses ε zu wenige Patienten, daher lernt das Modell möglicherweise wenig oder nichts. Verwenden Sie mehr Daten oder ein größeres ε.',
+  'positives-few':
+    'Ein Label hat für dieses ε wenige positive Fälle, daher lernt das Modell darüber möglicherweise wenig.',
+  'cases-few':
+    'Der Testdatensatz enthält zu wenige Fälle des seltenen Labels, um die Sensitivität verlässlich zu messen.',
+  'shielding-slower': 'Abgeschirmtes Training ist hier langsamer als Training ohne Beschleuniger.',
+  'budget-ignored':
+    'Das Zeitbudget bleibt unberücksichtigt, weil das Rauschen der Differential Privacy auf die volle Zahl der Schritte abgestimmt ist.',
+  'masked-anew':
+    'Die De-Identifizierung wurde seit dem Start dieses Laufs aktualisiert und schwärzt manche Wörter nun anders. Der Lauf wird mit denselben Zeilen und derselben Art der Schwärzung fortgesetzt, aber seine Ergebnisse können leicht abweichen.',
+  'linear-sample':
+    'Der lineare Extraktor verwendet eine Stichprobe der Texte, weil nicht mehr in den Arbeitsspeicher passen.',
+  'linear-stage-abandoned':
+    'Die lineare Stufe wurde aufgegeben, weil ein Krankenhaus ausgefallen ist, abgelehnt hat, seine Daten geändert oder ungültige Zahlen gesendet hat. Das Training läuft ohne Wortmerkmale weiter, und das Modell kann ungenauer sein.',
+  'local-only-restarted':
+    'Das Training nur mit den Daten dieses Krankenhauses wurde mit kleinerer Lernrate neu gestartet, weil das Modell anfangs nichts lernte.',
+  'contribution-stands-out':
+    'Das Update eines Krankenhauses war ein Ausreißer. Prüfen Sie die Daten und Labels dieses Krankenhauses.',
+  late: 'Ein Update kam zu spät an, daher wurde seine Runde ohne es fortgesetzt.',
+  duplicate:
+    'Ein Update wurde nicht verwendet, weil für seine Runde schon ein anderes desselben Krankenhauses gezählt war.',
+  'message-refused': 'Der Server hat die Nachricht eines Krankenhauses abgelehnt und nicht verwendet.',
+  'counts-withheld':
+    'Dieses Krankenhaus hat der Studie seine Zahlen oder seine eigenen Ergebnisse nicht gesendet, weil sie zu viel verraten könnten.',
+  'consent-refused':
+    'Laut den Daten haben einige der enthaltenen Patienten die Einwilligung verweigert. Klären Sie das mit Ihrer datenverantwortlichen Person.',
+  'rows-restricted':
+    'Die Daten kennzeichnen einige ihrer Zeilen als vertraulich. Klären Sie das mit Ihrer datenverantwortlichen Person.',
+  'flower-refused':
+    'Dieses Krankenhaus hat eine Nachricht des Flower SuperLink abgelehnt, weil sie nicht zur Studie passte. Wiederholt sich das, informieren Sie die Studienleitung.',
+  'pad-book-small':
+    'Das Schlüsselbuch dieses Krankenhauses reicht vielleicht nicht für die ganze Studie. Bitten Sie die Studienleitung rechtzeitig um ein weiteres.',
+  'pad-restored':
+    'Dieses Schlüsselbuch wurde kopiert oder aus einer Sicherung wiederhergestellt. Die Teile, die der Server schon verwendet hatte, wurden übersprungen und werden nicht erneut verwendet.',
+  'pad-skipped':
+    'Ein Teil des Schlüsselbuchs wurde nach einem Absturz übersprungen, damit kein Byte zweimal verwendet wird.',
 };

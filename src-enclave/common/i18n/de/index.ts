@@ -40,6 +40,7 @@ import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
 import { units } from './units.ts';
+import { warningNotes } from './warning-notes.ts';
 import { additions, revisionNotes } from './additions.ts';
 
 type Texts<Part> = {
@@ -83,7 +84,7 @@ export const de: Texts<Catalogue> = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
+  notes: { ...notes, ...warningNotes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,
   predicted,

@@ -147,4 +147,35 @@ export const remarks = {
   'comparisons-skipped':
     'The local-only and centralised comparisons were skipped. They train without differential privacy, and this dataset has a privacy budget.',
   'permission-ends': 'The permission to use this dataset expires soon. Runs will stop when it expires.',
+  'people-few':
+    'The data has too few patients for this ε, so the model may learn little or nothing. Use more data or a larger ε.',
+  'positives-few': 'A label has few positives for this ε, so the model may learn little about it.',
+  'cases-few': 'The test set has too few cases of the rare label to measure sensitivity reliably.',
+  'shielding-slower': 'Shielded training is slower here than training without an accelerator.',
+  'budget-ignored':
+    'The time budget is ignored, because the noise for differential privacy is calibrated to the full number of steps.',
+  'masked-anew':
+    'De-identification has been updated since this run started, and now redacts some words differently. The run resumes with the same rows and redaction style, but its results may differ slightly.',
+  'linear-sample': 'The linear extractor uses a sample of the texts, because more would not fit into memory.',
+  'linear-stage-abandoned':
+    'The linear stage was abandoned, because a hospital dropped out, declined, changed its data or sent invalid numbers. Training continues without word features, and the model may be less accurate.',
+  'local-only-restarted':
+    'Training on this hospital’s data only restarted with a lower learning rate, because the model learned nothing at first.',
+  'contribution-stands-out': 'A hospital’s update was an outlier. Check that hospital’s data and labels.',
+  late: 'An update arrived too late, so its round continued without it.',
+  duplicate:
+    'An update was not used, because another one from the same hospital had already been counted for its round.',
+  'message-refused': 'The server rejected a hospital’s message, and did not use it.',
+  'counts-withheld':
+    'This hospital withheld its counts or its own results from the study, because sending them could reveal too much.',
+  'consent-refused':
+    'According to the data, some patients in it have refused consent. Check this with your data steward.',
+  'rows-restricted': 'The data marks some of its rows as restricted. Check this with your data steward.',
+  'flower-refused':
+    'This hospital refused a message from the Flower SuperLink, because it did not fit the study. If this happens again, tell the study office.',
+  'pad-book-small':
+    'This hospital’s pad book may not last for the whole study. Ask the study office for another one in time.',
+  'pad-restored':
+    'This pad book was copied or restored from a backup. The pads that the server had already used were skipped, and will not be reused.',
+  'pad-skipped': 'Part of the pad book was skipped after a crash, so that no byte is used twice.',
 } as const;

@@ -39,6 +39,7 @@ import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
 import { units } from './units.ts';
+import { warningNotes } from './warning-notes.ts';
 import { additions, revisionNotes } from './additions.ts';
 
 export const en = {
@@ -76,7 +77,7 @@ export const en = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
+  notes: { ...notes, ...warningNotes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,
   predicted,

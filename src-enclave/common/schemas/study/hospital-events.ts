@@ -2,6 +2,7 @@
 // metrics, never records, keys or adapter values.
 
 import { z } from 'zod';
+import { codedNoteSchema } from '../datasets/notes.ts';
 import { checkedResponseSchema, unfinishedSchema } from '../results/generation-metrics.ts';
 import { loggedDisclosureSchema } from './disclosures.ts';
 import { officeNewsSchema, officeOrderSchema } from './office.ts';
@@ -118,6 +119,8 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     kind: z.literal('warning'),
     code: z.string(),
     message: z.string(),
+    /** The warning with its arguments, which the app can translate. Without it, the app shows the general text for `code`. */
+    note: codedNoteSchema.optional(),
     /** The round in which this hospital's contribution was not counted, if the warning is about that. */
     round: round.optional(),
   }),

@@ -148,8 +148,12 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
       const together = withConfusion(compared.together, progress.confusion);
       return { ...progress, compared: { ...compared, together }, aloneStep: null };
     }
-    case 'warning':
-      return { ...progress, warnings: [...progress.warnings, { code: event.code, atMs }].slice(-maxWarnings) };
+    case 'warning': {
+      // A warning replaces its predecessor, so that one which recurs in every round cannot crowd out the others.
+      const { code, note } = event;
+      const others = progress.warnings.filter((warning) => warning.code !== code);
+      return { ...progress, warnings: [...others, { code, ...(note && { note }), atMs }].slice(-maxWarnings) };
+    }
     case 'connecting':
     case 'verified':
     case 'refused':

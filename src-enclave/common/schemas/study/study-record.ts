@@ -2,6 +2,7 @@
 // only terms, counts, metrics and verdicts, never an invitation's secrets, a path or record text.
 
 import { z } from 'zod';
+import { codedNoteSchema } from '../datasets/notes.ts';
 import { checkedResponseSchema } from '../results/generation-metrics.ts';
 import { isNetworkAccelerator } from '../../base/accelerator-address.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
@@ -200,7 +201,7 @@ const studyProgressSchema = z.object({
   members: membersViewSchema.optional(),
   /** When the server confirmed that this hospital has left. */
   leftToldAtMs: timeMs.nullable(),
-  warnings: z.array(z.object({ code: z.string(), atMs: timeMs })).max(20),
+  warnings: z.array(z.object({ code: z.string(), note: codedNoteSchema.optional(), atMs: timeMs })).max(20),
 });
 export type StudyProgress = z.infer<typeof studyProgressSchema>;
 

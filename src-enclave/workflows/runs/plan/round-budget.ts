@@ -164,7 +164,9 @@ export async function withinBudget(
     return {
       prepared: { ...prepared, recipe, plan: { ...prepared.plan, federation: { ...federation, rounds } } },
       options: { ...options, rounds },
-      warnings: [{ code: 'rounds-shortened', message }],
+      warnings: [
+        { code: 'rounds-shortened', message, note: { code: 'rounds-shortened', args: { rounds, planned: asked } } },
+      ],
     };
   } catch (error) {
     await prepared.dispose();

@@ -64,15 +64,21 @@ export const unfinishedWarnings: Readonly<Record<Unfinished, string>> = {
 /** @param positions The longest sequence that the model can read. */
 function truncationWarning({ data }: RunPlan, positions: number): RunWarning {
   const { truncated, train, validation, test, maxTokens, truncation, task } = data;
+  const all = train + validation + test;
+  const isAtLimit = isGenerative(task) && maxTokens >= positions;
   const sentences = [
-    truncatedTextsMessage(truncated, train + validation + test, maxTokens),
+    truncatedTextsMessage(truncated, all, maxTokens),
     truncation === 'middle' &&
       'A prompt loses its middle. If the response depends on that part, the model learns to invent facts.',
-    isGenerative(task) && maxTokens >= positions
+    isAtLimit
       ? 'Shorten or remove these rows, or choose a model with a longer context.'
       : 'Increase --max-tokens to keep more of each text.',
   ];
-  return { code: 'text-truncated', message: sentences.filter(Boolean).join(' ') };
+  const note = {
+    code: isAtLimit ? 'text-truncated-at-limit' : 'text-truncated',
+    args: { count: truncated, all, maxTokens },
+  };
+  return { code: 'text-truncated', message: sentences.filter(Boolean).join(' '), note };
 }
 
 function stepsOfEach(plan: RunPlan): string {
@@ -198,8 +204,4 @@ function whatItShows(found: Finding): string | null {
   return `its accuracy on ${formatCount(measured.examples)} held-out rows is ${formatPercent(measured.share)}, compared with ${formatPercent(commonest)} for always predicting the most common label`;
 }
 
-export const remaskedWarning: RunWarning = {
-  code: 'masked-anew',
-  message:
-    'De-identification has been updated since this run started, and now redacts some words differently. The run resumes with the same rows and redaction style, but its results may differ slightly.',
-};
+export const remaskedWarning: RunWarning = { code: 'masked-anew', message: remarks['masked-anew'] };

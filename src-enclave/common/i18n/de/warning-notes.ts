@@ -1,0 +1,19 @@
+// The German translation of ../en/warning-notes.ts.
+
+export const warningNotes = {
+  'rounds-shortened':
+    'Dieser Computer ist langsamer als erwartet, daher hat der Lauf {{rounds}} statt {{planned}} Runden.',
+  'text-truncated':
+    '$t(remarks.text-truncated) Erhöhen Sie $t(controls.maxTokens), um mehr von jedem Text zu behalten.',
+  'text-truncated-at-limit':
+    '$t(remarks.text-truncated) Kürzen oder entfernen Sie diese Zeilen, oder wählen Sie ein Modell mit längerem Kontext.',
+  'linear-sample':
+    'Der lineare Extraktor verwendet eine Stichprobe von {{sample}} der {{all}} Texte, weil nicht mehr in den Arbeitsspeicher passen.',
+  'contribution-stands-out':
+    'In Runde {{round}} war das Update von {{hospital}} ein Ausreißer. Prüfen Sie die Daten und Labels dieses Krankenhauses.',
+  'labels-swapped': '$t(remarks.labels-swapped) Betroffene Labels: {{labels}}.',
+  'pad-book-small':
+    'Das Schlüsselbuch hat noch {{left, bytes}}, aber diese Studie braucht möglicherweise {{needed, bytes}}. Bitten Sie die Studienleitung rechtzeitig um ein weiteres.',
+  'pad-book-declines':
+    'Das Schlüsselbuch hat noch {{left, bytes}}, aber diese Studie braucht möglicherweise {{needed, bytes}}. Dieses Krankenhaus lehnt daher die lineare Stufe ab, und die ganze Studie kann deutlich ungenauer werden. Informieren Sie die Studienleitung.',
+};

@@ -1,0 +1,32 @@
+// Words the warnings of runs and studies for the app and the reports. A warning has a code, which has a general text among the catalogue's
+// `remarks`, and may have a note with arguments. Its English `message` is written for the terminal.
+
+import type { RunPlan } from '../schemas/results/run-events.ts';
+import { renderNote, type CodedNote } from './note-messages.ts';
+import type { ResultLanguage } from './result-numbers.ts';
+import { catalogues, messageFor } from './sentence.ts';
+
+type Warning = { readonly code: string; readonly note?: CodedNote | undefined };
+
+/**
+ * Returns null for a code that this version does not know.
+ * @param plan The run's plan. It supplies the numbers of truncated texts, which the warnings of earlier releases lack.
+ */
+export function renderWarning(
+  { code, note }: Warning,
+  language: ResultLanguage,
+  plan: RunPlan | null = null,
+): string | null {
+  const data = plan?.data;
+  const args = data && {
+    count: data.truncated,
+    all: data.train + data.validation + data.test,
+    maxTokens: data.maxTokens,
+  };
+  const isRefusal = Object.hasOwn(catalogues.en.refusals, code);
+  return (
+    (note && renderNote(note, language)) ??
+    messageFor(`remarks.${code}`, args, language) ??
+    (isRefusal ? messageFor('remarks.message-refused', {}, language) : null)
+  );
+}
