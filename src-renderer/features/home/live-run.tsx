@@ -12,7 +12,6 @@ import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { acceleratorState } from '../runs/accelerator-state.ts';
 import { RunPanel, TamperedStatus } from '../live/run-panel.tsx';
-import { FewCasesNote } from '../runs/few-cases-note.tsx';
 import { NotLearningNote } from '../runs/not-learning-note.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { resumeRun } from '../frame/run-commands.ts';
@@ -24,6 +23,7 @@ import { RunActions } from './run-actions.tsx';
 import { RunProgress } from './run-progress.tsx';
 import { RunStatusLine } from './run-status-line.tsx';
 import { SimulationBanner } from './simulation-banner.tsx';
+import { WarningNotes } from './warning-notes.tsx';
 import { RunConsent } from '../live/run-consent.tsx';
 import { ComparisonNote } from '../comparison/comparison-note.tsx';
 import './home.css';
@@ -32,6 +32,21 @@ import './home.css';
 const manyPoints = 2000;
 const manyHospitals = 12;
 const calmMs = 1000;
+
+/** The warnings that need no action while a run is in progress, or that another part of the page repeats with current numbers. */
+const minorWarnings = new Set([
+  'budget-ignored',
+  'data-note',
+  'learns-nothing-yet',
+  'linear-sample',
+  'long-run',
+  'masked-anew',
+  'not-calibrated',
+  'shielding-slower',
+  'text-truncated',
+]);
+/** Only early releases emitted this warning, which has no translation. The run's record has its numbers. */
+const formerTruncationCode = 'data-truncated';
 
 type LiveRunProps = {
   readonly record: RunRecord;
@@ -49,7 +64,7 @@ type LiveRunProps = {
 
 export function LiveRun(props: LiveRunProps): ReactElement {
   const { record, title, breadcrumb, tag, actions, hidesStatusAction = false, also, children } = props;
-  const { t, format } = useTexts();
+  const { t } = useTexts();
   const { summary, now, plan } = record;
   const { failure } = summary;
   const isRunning = isLive(summary.state);
@@ -60,14 +75,6 @@ export function LiveRun(props: LiveRunProps): ReactElement {
   const anew = t(summary.kind === 'train' ? 'runs.newTraining.anew' : 'common.newSimulation');
   const [dataset] = plan?.data.fields['dataset']?.split('@') ?? [];
   const accelerator = acceleratorState(summary);
-  const shortened = record.warnings.filter(({ code }) => code === 'rounds-shortened');
-  const shorterWords = (message: string): string => {
-    // The planned number of rounds is available only in the enclave's English warning, so it is parsed from there.
-    const planned = /for (\d+) rounds/.exec(message)?.[1];
-    return planned === undefined
-      ? message
-      : t('home.shorter', { rounds: format.count(summary.rounds), planned: format.count(Number(planned)) });
-  };
   return (
     <div className="page">
       {summary.kind === 'simulate' ? <SimulationBanner /> : null}
@@ -126,11 +133,12 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       {accelerator === 'none' ? null : (
         <Note title={t('shielding.accelerator')}>{t(`shielding.state.${accelerator}`)}</Note>
       )}
-      <FewCasesNote warnings={record.warnings} />
       <NotLearningNote points={record.points} summary={summary} />
-      {shortened.map(({ message }) => (
-        <Note key={message}>{shorterWords(message)}</Note>
-      ))}
+      <WarningNotes
+        warnings={record.warnings.filter(({ code }) => code !== formerTruncationCode)}
+        isMinor={(code) => minorWarnings.has(code)}
+        plan={plan}
+      />
       <LossCurves record={drawn} />
       <TestRunNote run={summary} />
       <RunConsent record={drawn} />

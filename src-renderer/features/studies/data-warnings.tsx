@@ -1,23 +1,30 @@
-// Shows what a hospital's own checks found in its data during a study. The notes remain after the study, because they qualify its results.
-// A note about a small pad book lasts only while the study runs.
+// Shows the warnings of a hospital's part in a study. Those that qualify its results stay in view after the study has stopped.
 
-import type { ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
-import { Note } from '../../components/note.tsx';
-import { useTexts } from '../../i18n/use-texts.ts';
+import { WarningNotes } from '../home/warning-notes.tsx';
 
-const codes = ['labels-swapped', 'test-people-known', 'test-rows-repeated', 'delta-large'] as const;
+/** `HospitalWarnings` derives these from the terms, so that they appear before the study's process has reported them. */
+const shownFromTerms = new Set(['hospital-too-small', 'counts-outside-epsilon']);
 
-export function DataWarnings({ study: { state, progress } }: { readonly study: StudyView }): ReactNode {
-  const { t } = useTexts();
-  const has = (code: string): boolean => progress.warnings.some((warning) => warning.code === code);
-  const notes = [
-    ...codes.filter(has).map((code) => t(`runs.remarks.${code}`)),
-    ...(state === 'running' && has('pad-book-small') ? [t('joining.padSmall')] : []),
-  ];
-  return notes.map((note) => (
-    <Note tone="caution" key={note}>
-      {note}
-    </Note>
-  ));
+const aboutResults = new Set([
+  'labels-swapped',
+  'test-people-known',
+  'test-rows-repeated',
+  'delta-large',
+  'consent-refused',
+  'rows-restricted',
+  'linear-stage-abandoned',
+]);
+/** These need an action while the study runs. */
+const aboutConnection = new Set(['pad-book-small', 'pad-restored', 'flower-refused']);
+
+export function DataWarnings({ study: { state, progress } }: { readonly study: StudyView }): ReactElement {
+  const isUrgent = (code: string): boolean => state === 'running' && aboutConnection.has(code);
+  return (
+    <WarningNotes
+      warnings={progress.warnings.filter(({ code }) => !shownFromTerms.has(code))}
+      isMinor={(code) => !aboutResults.has(code) && !isUrgent(code)}
+    />
+  );
 }

@@ -1,0 +1,35 @@
+// Shows the warnings of a run or a study in the user's language. Those that need no action are in a collapsed section.
+
+import type { ReactElement } from 'react';
+import { renderWarning, type RunPlan, type RunRecord } from '../../../src-main/contract/index.ts';
+import { Disclosure } from '../../components/disclosure.tsx';
+import { Note } from '../../components/note.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+type Warning = Pick<RunRecord['warnings'][number], 'code' | 'note'> & { readonly message?: string };
+
+type WarningNotesProps = {
+  readonly warnings: readonly Warning[];
+  readonly isMinor: (code: string) => boolean;
+  readonly plan?: RunPlan | null;
+};
+
+export function WarningNotes({ warnings, isMinor, plan = null }: WarningNotesProps): ReactElement {
+  const { t, language } = useTexts();
+  const notesOf = (chosen: readonly Warning[]): readonly ReactElement[] => {
+    // A warning of another release has no translation, so its English message or its code is shown.
+    const texts = chosen.map((warning) => renderWarning(warning, language, plan) ?? warning.message ?? warning.code);
+    return [...new Set(texts)].map((text) => (
+      <Note tone="caution" key={text}>
+        {text}
+      </Note>
+    ));
+  };
+  const minor = notesOf(warnings.filter(({ code }) => isMinor(code)));
+  return (
+    <>
+      {notesOf(warnings.filter(({ code }) => !isMinor(code)))}
+      {minor.length === 0 ? null : <Disclosure title={t('runs.record.warnings')}>{minor}</Disclosure>}
+    </>
+  );
+}
