@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react';
 import {
-  renderNote,
+  renderWarning,
   attackAccuracyPercent,
   type RunPlan,
   type RunRecord,
@@ -91,31 +91,17 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
 
 /** The warning codes left out of the remarks, because truncation and duration are shown elsewhere. */
 const shownElsewhere = new Set(['text-truncated', 'data-truncated', 'long-run', 'shielding-slower']);
-const remarkCodes = [
-  'steps-few',
-  'rounds-shortened',
-  'begun-again',
-  'learns-nothing-yet',
-  'worse-than-alone-yet',
-  'test-rows-repeated',
-  'test-people-known',
-  'permission-ends',
-  'comparisons-skipped',
-  'not-calibrated',
-  'earlier-adapter',
-] as const;
 
 /** Returns a run's warnings in the user's language, falling back to the stored English message if a code has no translation. */
 export function useRemarks(
   warnings: RunRecord['warnings'],
 ): readonly { readonly text: string; readonly isEnglish: boolean }[] {
-  const { t, language } = useTexts();
+  const { language } = useTexts();
   return warnings
     .filter(({ code }) => !shownElsewhere.has(code))
     .map(({ code, message, note }) => {
-      const known = remarkCodes.find((one) => one === code);
-      const text = known === undefined ? note && renderNote(note, language) : t(`runs.remarks.${known}`);
-      return text == null ? { text: message, isEnglish: true } : { text, isEnglish: false };
+      const text = renderWarning({ code, note }, language);
+      return text === null ? { text: message, isEnglish: true } : { text, isEnglish: false };
     });
 }
 

@@ -26,7 +26,11 @@ export function ServerRefused({ study }: { readonly study: StudyView }): ReactEl
   const failed = steps[failedAt];
   return (
     <FailurePanel
-      failure={{ code: refusalCode(refusal), detail: study.failure?.detail ?? refusal.code }}
+      failure={{
+        code: refusalCode(refusal),
+        detail: study.failure?.detail ?? refusal.code,
+        sentence: study.failure?.sentence,
+      }}
       atMs={refusal.atMs}
       explanation={
         failed === undefined

@@ -86,7 +86,6 @@ export const home: Texts<typeof english> = {
   roundFinished: 'Runde {{round}} fertig, {{hospitals}} von {{all}} Krankenhäusern, {{accuracy}}.',
   progress: { reading: 'Texte verarbeiten', folds: 'Kreuzvalidierung', training: 'Training' },
   withoutThem: 'Patienten mit Widerruf sind vom neuen Lauf ausgeschlossen.',
-  shorter: 'Dieser Computer ist langsamer als erwartet, daher hat der Lauf {{rounds}} statt {{planned}} Runden.',
   status: {
     preparing: 'Vorbereitung: mitgeliefertes Modell, {{rows}} Zeilen, {{hospitals}} virtuelle Krankenhäuser.',
     preparingModel: 'Vorbereitung: {{model}}, {{rows}} Zeilen, {{hospitals}} virtuelle Krankenhäuser.',

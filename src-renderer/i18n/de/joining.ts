@@ -8,8 +8,6 @@ export const joining: Texts<typeof english> = {
   padWanted: 'Dieses Krankenhaus wartet auf ein Schlüsselbuch.',
   padWantedNext:
     'Sein Buch ist zu klein, aufgebraucht oder noch nicht auf dem Server. Fragen Sie die Studienleitung, und öffnen Sie die Einladung in einem neuen Ordner, den sie überbringt.',
-  padSmall:
-    'Das Schlüsselbuch dieses Krankenhauses reicht vielleicht nicht für die ganze Studie. Bitten Sie die Studienleitung rechtzeitig um ein weiteres.',
   signAndJoin: 'Unterschreiben und teilnehmen',
   permits:
     'Ich bin befugt, die Nutzung dieses Datensatzes zu den Bedingungen von „{{title}}“ zu erlauben, und kann dies jederzeit widerrufen.',

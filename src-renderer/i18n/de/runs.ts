@@ -1,6 +1,5 @@
 // The German translation of ../en/runs.ts.
 
-import { catalogues } from '../../../src-main/contract/index.ts';
 import type { runs as english } from '../en/runs.ts';
 import type { Texts } from '../texts.ts';
 
@@ -162,7 +161,6 @@ export const runs: Texts<typeof english> = {
     adapterPlain: 'In {{folder}} gespeichert. Das exportierte Modell wurde erfolgreich neu geladen.',
     report: '{{file}} wurde in {{folder}} gespeichert.',
   },
-  remarks: catalogues.de.remarks,
   which: {
     adapter: 'Lauf für den Modellexport wählen',
     report: 'Lauf für den Berichtsexport wählen',

@@ -88,7 +88,6 @@ export const home = defineTexts({
   roundFinished: 'Round {{round}} finished, {{hospitals}} of {{all}} hospitals, {{accuracy}}.',
   progress: { reading: 'Processing texts', folds: 'Cross-validation', training: 'Training' },
   withoutThem: 'Withdrawn patients are excluded from the new run.',
-  shorter: 'This computer is slower than expected, so the run has {{rounds}} rounds instead of {{planned}}.',
   status: {
     preparing: 'Preparing: built-in model, {{rows}} rows, {{hospitals}} virtual hospitals.',
     preparingModel: 'Preparing: {{model}}, {{rows}} rows, {{hospitals}} virtual hospitals.',

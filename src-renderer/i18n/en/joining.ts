@@ -7,7 +7,6 @@ export const joining = defineTexts({
   padWanted: 'This hospital is waiting for a pad book.',
   padWantedNext:
     'Its book is too small, used up, or not on the server yet. Ask the study office, and open the invitation in any new folder that it delivers.',
-  padSmall: 'This hospital’s pad book may not last for the whole study. Ask the study office for another one in time.',
   signAndJoin: 'Sign and join',
   permits: 'I am authorised to permit this dataset’s use under the terms of “{{title}}”, and can withdraw at any time.',
   online: 'All hospitals must be online at the same time.',

@@ -1,6 +1,5 @@
 // The English texts for runs: the list, a run's page, comparisons and the new-run form.
 
-import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
 
 export const runs = defineTexts({
@@ -159,7 +158,6 @@ export const runs = defineTexts({
     adapterPlain: 'Saved to {{folder}}. The exported model was reloaded successfully.',
     report: 'Saved {{file}} to {{folder}}.',
   },
-  remarks: catalogues.en.remarks,
   which: {
     adapter: 'Select a run to export its model',
     report: 'Select a run to export its report',
