@@ -83,7 +83,7 @@ export const adapterFailures = {
   exportFileTooLarge:
     'Eine Datei des Exports ist für dieses Dateisystem zu groß, daher wurde nichts gespeichert. Wählen Sie einen anderen Datenträger.',
   releaseNeedsVault:
-    'Dieses Modell enthält eine Wortliste und muss zuerst mit den früher weitergegebenen Modellen verglichen werden. Entsperren Sie die gespeicherten Daten unter $t(controls.datasets), und versuchen Sie es erneut.',
+    'Dieses Modell enthält eine Wortliste und muss zuerst mit den früher weitergegebenen Modellen verglichen werden. Entsperren Sie die gespeicherten Daten unter $t(controls.home), und versuchen Sie es erneut.',
   sourcesUnsupported:
     'Quellen lassen sich nur für ein generatives Modell anzeigen, dessen Antworten die Eingabe wiedergeben, etwa bei Zusammenfassungen. Schalten Sie sie aus.',
   predictionsDiffer:

@@ -19,7 +19,7 @@ export const registryFailures = {
     'Die Erlaubnis von {{dataset}} für die Studie {{study}} deckt die Bedingungen dieser Einladung nicht ab. Bitten Sie eine datenverantwortliche Person, mit $t(controls.signAndJoin) eine Erlaubnis für diese Bedingungen zu unterschreiben.',
   versionExists: 'Version {{version}} von {{dataset}} existiert bereits. Starten Sie den Import erneut.',
   datasetMissing:
-    'Auf diesem Computer gibt es keinen Datensatz {{dataset}}{{version}}. Öffnen Sie $t(controls.datasets), um die vorhandenen Datensätze zu sehen.',
+    'Auf diesem Computer gibt es keinen Datensatz {{dataset}}{{version}}. Öffnen Sie $t(controls.home), um die vorhandenen Datensätze zu sehen.',
   inVersion: ' in Version {{version}}',
   tooManyIds:
     'Die Liste hat mehr als 2.000.000 Zeilen. Beschränken Sie sie auf die Patienten dieses Krankenhauses, oder teilen Sie sie auf.',
@@ -165,7 +165,7 @@ export const registryFailures = {
   signedTwice: 'Die Erlaubnis hat bereits zwei Unterschriften',
   recordInvalid: 'Der Eintrag lässt sich nicht speichern: {{problem}}.',
   onlyRegistered:
-    'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst unter $t(controls.datasets).',
+    'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst unter $t(controls.home).',
   notForForms: '{{title}} wurde nicht für die strukturierte Extraktion importiert.',
   reviewAgain: '{{title}} hat eine neue Version. Beginnen Sie die Prüfung erneut.',
   letterGone: 'Dieser Brief ist nicht mehr im Datensatz. Überspringen Sie ihn.',

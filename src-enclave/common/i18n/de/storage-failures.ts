@@ -10,7 +10,7 @@ export const storageFailures = {
   sealedWithOtherKey:
     '{{path}} ist beschädigt oder wurde mit dem Schlüssel anderer gespeicherter Daten verschlüsselt. Verwenden Sie es auf dem Computer, auf dem es geschrieben wurde, oder stellen Sie dessen gespeicherte Daten aus einer Sicherung wieder her.',
   sealedAndLocked:
-    '{{path}} ist mit dem Schlüssel der gespeicherten Daten verschlüsselt. Entsperren Sie die gespeicherten Daten auf der Seite „Daten“.',
+    '{{path}} ist mit dem Schlüssel der gespeicherten Daten verschlüsselt. Entsperren Sie die gespeicherten Daten auf der Startseite.',
   sealedFileDamaged:
     'Die verschlüsselte Datei {{path}} ist beschädigt. Stellen Sie sie aus einer Sicherung wieder her.',
   fileNotChosen: 'Cloister kann nur Dateien lesen, die Sie in der App gewählt haben. Wählen Sie {{name}} erneut.',

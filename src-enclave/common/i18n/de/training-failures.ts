@@ -88,7 +88,7 @@ export const trainingFailures = {
   smallerSpf: 'Verringern Sie $t(controls.spf).',
   smallerRank: 'Wählen Sie einen kleineren $t(controls.rank) oder ein kleineres Modell.',
   noSampleForTask:
-    'Für die Aufgabe {{task}} gibt es keine mitgelieferten Beispieldaten. Importieren Sie eine Datei unter $t(controls.datasets).',
+    'Für die Aufgabe {{task}} gibt es keine mitgelieferten Beispieldaten. Importieren Sie eine Datei unter $t(controls.home).',
   formerSample:
     'Dieser Lauf wurde mit den Beispieldaten {{file}} begonnen, die Cloister nicht mehr mitliefert. Starten Sie einen neuen Lauf.',
   runOfSample:

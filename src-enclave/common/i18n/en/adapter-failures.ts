@@ -91,7 +91,7 @@ export const adapterFailures = {
   exportFileTooLarge:
     'A file of the export is too large for this file system, so nothing was saved. Choose another disk.',
   releaseNeedsVault:
-    'This model lists words, and must first be compared with the models that were shared before. Unlock the stored data under $t(controls.datasets), then try again.',
+    'This model lists words, and must first be compared with the models that were shared before. Unlock the stored data on $t(controls.home), then try again.',
   releaseNeedsVault_terminal:
     'This model lists words, and must first be compared with the models that were shared before. Unlock the stored data, for example with --passphrase-file. To skip the comparison, use cloister export --unchecked, which the audit log records.',
   sourcesUnsupported:

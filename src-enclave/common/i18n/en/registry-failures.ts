@@ -22,7 +22,7 @@ export const registryFailures = {
     'The permission for {{dataset}} in the study {{study}} does not cover the terms of this invitation. A data steward can sign a permission for these terms by joining with --sign "YOUR NAME".',
   versionExists: 'Version {{version}} of {{dataset}} already exists. Start the import again.',
   datasetMissing:
-    'There is no dataset {{dataset}}{{version}} on this computer. Open $t(controls.datasets) to see the available datasets.',
+    'There is no dataset {{dataset}}{{version}} on this computer. Open $t(controls.home) to see the available datasets.',
   datasetMissing_terminal:
     'There is no dataset {{dataset}}{{version}} on this computer. Run cloister dataset list to see the available datasets.',
   inVersion: ' version {{version}}',
@@ -172,9 +172,9 @@ export const registryFailures = {
   signedTwice: 'the permission already has two signatures',
   recordInvalid: 'The record cannot be saved: {{problem}}.',
   onlyRegistered:
-    'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, under $t(controls.datasets).',
+    'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, on $t(controls.home).',
   onlyRegistered_terminal:
-    'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, with cloister import or in the app under Data.',
+    'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, with cloister import or in the app.',
   notForForms: '{{title}} was not imported for structured extraction.',
   reviewAgain: '{{title}} has a new version. Start the review again.',
   letterGone: 'This letter is no longer in the dataset. Skip it.',

@@ -8,7 +8,7 @@ export const storageFailures = {
     'A worker thread stopped unexpectedly, possibly for lack of memory. Close other programs, and try again.',
   sealedWithOtherKey:
     '{{path}} is damaged, or was encrypted with the key of other stored data. Use it on the computer where it was written, or restore that computer’s stored data from a backup.',
-  sealedAndLocked: '{{path}} is encrypted with the key of the stored data. Unlock the stored data on the Data page.',
+  sealedAndLocked: '{{path}} is encrypted with the key of the stored data. Unlock the stored data on Home.',
   sealedFileDamaged: 'The encrypted file {{path}} is damaged. Restore it from a backup.',
   fileNotChosen: 'Cloister can read only files that you have chosen in the app. Choose {{name}} again.',
   sandboxBlocksFile:

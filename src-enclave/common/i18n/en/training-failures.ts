@@ -120,7 +120,7 @@ export const trainingFailures = {
   smallerSpf_terminal: 'Choose a smaller --spf, or start a split study or simulation on the command line.',
   smallerRank: 'Choose a smaller $t(controls.rank) or a smaller model.',
   smallerRank_terminal: 'Choose a smaller --rank or fewer --targets.',
-  noSampleForTask: 'There is no built-in sample for the task {{task}}. Import a file under $t(controls.datasets).',
+  noSampleForTask: 'There is no built-in sample for the task {{task}}. Import a file on $t(controls.home).',
   noSampleForTask_terminal: 'There is no built-in sample for the task {{task}}. Specify a file with --data.',
   formerSample: 'This run was started on {{file}}, a sample that is no longer included with Cloister. Start a new run.',
   formerSample_terminal:
