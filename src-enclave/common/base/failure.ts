@@ -96,6 +96,14 @@ export type Wording<Code = string> =
   | Phrase<Code>
   | readonly Wording<Code>[];
 
+/** A failure's message as English text for the terminal, and as a sentence of the catalogue, which the app words and translates. */
+export type FailureMessage = { readonly text: string; readonly sentence: Phrase };
+
+/** Pairs a text with a key of the failure catalogue. It is for code that lies below the catalogue's layer, or that builds its own text. */
+export function translatable(text: string, key: string, args?: Phrase['args']): FailureMessage {
+  return { text, sentence: { code: `failures.${key}`, ...(args && { args }) } };
+}
+
 export type FailureOptions = ErrorOptions & { readonly withdrawal?: string; readonly sentence?: Phrase | undefined };
 
 export class Failure extends Error {
@@ -105,11 +113,11 @@ export class Failure extends Error {
   readonly withdrawal: string | null;
   readonly #sentence: Phrase | undefined;
 
-  constructor(code: FailureCode, message: string, options: FailureOptions = {}) {
-    super(message, options);
+  constructor(code: FailureCode, message: string | FailureMessage, options: FailureOptions = {}) {
+    super(typeof message === 'string' ? message : message.text, options);
     this.code = code;
     this.withdrawal = options.withdrawal ?? null;
-    this.#sentence = options.sentence;
+    this.#sentence = typeof message === 'string' ? options.sentence : message.sentence;
   }
 
   /** The message in a form that the app can translate. It is not an own property, so printing or serialising the error leaves it out. */
@@ -132,11 +140,13 @@ export function failureFromRecord({ code, detail, sentence }: PlainFailure, opti
   return new Failure(known, detail, { ...options, sentence });
 }
 
+export const cancellation = (): Failure => new Failure('cancelled', translatable('Stopped on request.', 'stopped'));
+
 /** Throws if the signal is aborted: the signal's reason if that is a Failure, otherwise Failure `cancelled`. */
 export function throwIfCancelled(signal: AbortSignal | undefined): void {
   if (signal?.aborted !== true) return;
   const reason: unknown = signal.reason;
-  throw reason instanceof Failure ? reason : new Failure('cancelled', 'Stopped on request.');
+  throw reason instanceof Failure ? reason : cancellation();
 }
 
 /** True if the error was caused by aborting `signal`, either directly or through an operation that was waiting on it. */
@@ -155,33 +165,32 @@ export function isAbort(thrown: unknown, signal: AbortSignal): boolean {
 export function asFailure(error: unknown, doing: string, next = 'run the same command with --resume'): unknown {
   if (!(error instanceof Error) || !('code' in error)) return error;
   // The translations do not say what was being done, because `doing` is English.
-  const translatedAs = (key: string): FailureOptions => ({ cause: error, sentence: { code: `failures.${key}` } });
+  const failure = (code: FailureCode, key: string, text: string): Failure =>
+    new Failure(code, translatable(text, key), { cause: error });
   switch (error.code) {
     case 'ENOSPC':
     case 'EDQUOT':
-      return new Failure(
-        'disk-full',
-        `The disk ran out of space while ${doing}. Free some space and ${next}.`,
-        translatedAs('diskFull'),
-      );
+      return failure('disk-full', 'diskFull', `The disk ran out of space while ${doing}. Free some space and ${next}.`);
     case 'EACCES':
     case 'EPERM':
     case 'EROFS':
-      return new Failure(
+      return failure(
         'no-permission',
+        'accessDenied',
         `Permission was denied while ${doing}. Choose a folder that you have access to, or change the folder's permissions.`,
-        translatedAs('accessDenied'),
       );
     case 'EBUSY':
-      return new Failure(
+      return failure(
         'no-permission',
+        'fileLocked',
         `A file was locked by another program while ${doing}. Close that program and ${next}.`,
-        translatedAs('fileLocked'),
       );
     case 'ERR_DLOPEN_FAILED':
-      return new Failure('library-missing', `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`, {
-        cause: error,
-      });
+      return failure(
+        'library-missing',
+        process.platform === 'win32' ? 'libraryMissingOnWindows' : 'libraryMissing',
+        `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`,
+      );
     default:
       return error;
   }
@@ -199,7 +208,7 @@ export function libraryRemedy(platform: string = process.platform): string {
 }
 
 /** Returns the result of `work`. Any error that it throws is wrapped in a Failure with this code and message. */
-export function orFail<T>(code: FailureCode, message: string, work: () => T): T {
+export function orFail<T>(code: FailureCode, message: string | FailureMessage, work: () => T): T {
   try {
     return work();
   } catch (error) {

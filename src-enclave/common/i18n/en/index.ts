@@ -23,6 +23,7 @@ import { comparison } from './comparison.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
 import { consentShare } from './consent-share.ts';
+import { controls } from './controls.ts';
 import { cost } from './cost.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
@@ -38,6 +39,7 @@ import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
 import { units } from './units.ts';
+import { warningNotes } from './warning-notes.ts';
 import { additions, revisionNotes } from './additions.ts';
 
 export const en = {
@@ -51,6 +53,7 @@ export const en = {
   contributors,
   members,
   consentShare,
+  controls,
   cost,
   counts,
   desktop,
@@ -74,7 +77,7 @@ export const en = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
+  notes: { ...notes, ...warningNotes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,
   predicted,
