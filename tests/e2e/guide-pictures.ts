@@ -43,6 +43,7 @@ async function lookUpPatient(page: Page): Promise<void> {
 export const guidePictures: readonly Picture[] = [
   picture('importing', 'import-fields'),
   picture('labelling', 'labelling'),
+  picture('review', 'review'),
   picture('dataset-table', 'question', { height: 780 }),
   picture('reviewing-labels', 'labels-mistakes'),
   picture('reviewing-forms', 'forms-review', { height: 960 }),

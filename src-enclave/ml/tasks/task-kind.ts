@@ -20,7 +20,7 @@ import type { Extracted, Form } from '../../common/schemas/tasks/fields/form.ts'
 import type { Reading } from '../../common/options/reading.ts';
 
 export type TrainedModel = ModelFacts & {
-  /** True to find passages for several labels too, which takes longer. */
+  /** True to find further passages for a reviewer, which takes longer. */
   readonly findsPassages?: boolean;
   readonly checkpoint: Checkpoint;
   readonly session: ModelSession;
@@ -49,6 +49,8 @@ export type Answer =
       readonly label: number;
       readonly probabilities: readonly number[];
       readonly passage: DecidingPassage;
+      /** Present if the model `findsPassages`, and one speaks more clearly for the second label (attribution/passage.ts). */
+      readonly rival?: { readonly label: number; readonly text: string };
     }
   /** The spans' offsets refer to the text as the model read it. */
   | { readonly kind: 'spans'; readonly spans: readonly FoundSpan[] }

@@ -26,7 +26,7 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
           {
             term: t('data.card.source'),
             value: t('data.card.sourceValue', {
-              file: source.fileName,
+              file: card.addition ? t('data.card.withLaterFiles', { file: source.fileName }) : source.fileName,
               rows: format.count(source.rows),
               errors: format.count(source.rowErrors),
             }),

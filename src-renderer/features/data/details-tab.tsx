@@ -40,7 +40,8 @@ export function DetailsTab({ entry }: { readonly entry: DatasetEntry }): ReactEl
         <Note>
           {card.form
             ? renderNote({ code: 'forms-unfilled', args: { count: filled.unfilled } }, language)
-            : t('question.withoutValue', { rows: format.count(filled.unfilled) })}
+            : t('question.withoutValue', { rows: format.count(filled.unfilled) })}{' '}
+          {entry.hasNewLabels && t('question.newValues')}
         </Note>
       )}
       <PermissionsCard entry={entry} />

@@ -20,6 +20,7 @@ import { useIsNewHere } from '../home/waiting-card.tsx';
 import { BackupDialogs } from '../data/backup-dialogs.tsx';
 import { RecoverySheetOffer } from '../data/recovery-sheet.tsx';
 import { Banners } from './banners.tsx';
+import { usePrediction } from '../models/use-prediction.ts';
 import { insideOf, outsideOf, processState } from './boundary.ts';
 import { CloseDialog } from './close-dialog.tsx';
 import { RunDialogs } from './run-dialogs.tsx';
@@ -196,6 +197,7 @@ function Places({ isRail }: { readonly isRail: boolean }): ReactElement {
 }
 
 function Boundary(): ReactElement {
+  const isPredicting = usePrediction()?.state === 'working';
   const { t, format } = useTexts();
   const place = usePlace((state) => state.place);
   const enclave = useApp((state) => state.enclave);
@@ -233,7 +235,7 @@ function Boundary(): ReactElement {
   const known = runs ?? [];
   const shown = place.kind === 'run' ? (known.find(({ id }) => id === place.id) ?? null) : liveRun(known);
   const inside = insideOf(shown, datasets, known.length > 0, registered ?? []);
-  const process = t(`app.boundary.process.${processState(enclave, runs, isConnected, studies ?? [])}`);
+  const process = t(`app.boundary.process.${processState(enclave, runs, isConnected, studies ?? [], isPredicting)}`);
   const insideDetail = ((): string => {
     if (isLocked && shown === null) return t('app.boundary.locked', { process });
     // A study's rows describe this computer only if it stores no datasets.

@@ -15,15 +15,17 @@ import { rowsIn } from '../data/dataset-facts.ts';
 
 type ProcessState = EnclaveStatus['state'] | 'working' | 'unknown';
 
-/** Returns the enclave's state, or `working` if it is ready and a run or study is training on this computer. */
+/** Returns the enclave's state, or `working` if it is ready and a model is training or predicting on this computer. */
 export function processState(
   enclave: EnclaveStatus | null,
   runs: readonly RunSummary[] | null,
   isConnected: boolean,
   studies: readonly StudyView[] = [],
+  isPredicting = false,
 ): ProcessState {
   if (enclave === null || !isConnected) return 'unknown';
   const isWorking =
+    isPredicting ||
     studies.some(isTrainingHere) ||
     (runs ?? []).some(({ state }) => state === 'running' || state === 'preparing' || state === 'pausing');
   return enclave.state === 'ready' && isWorking ? 'working' : enclave.state;
@@ -49,11 +51,13 @@ export function insideOf(
   registered: readonly DatasetEntry[] = [],
 ): InsideWords {
   const own = registered.filter(({ state }) => state !== 'removed');
+  const isFirstWithLetters = ({ card, otherQuestions = [] }: DatasetEntry): boolean =>
+    otherQuestions.every((other) => card.dataset < other);
   if (own.length > 0 && (run === null || run.kind === 'train' || run.hospitals === 0))
     return {
       kind: 'own',
       datasets: own.length,
-      rows: own.reduce((sum, dataset) => sum + rowsIn(dataset), 0),
+      rows: own.filter(isFirstWithLetters).reduce((sum, dataset) => sum + rowsIn(dataset), 0),
     };
   if (run?.kind === 'train' && run.rows !== null) return { kind: 'training', rows: run.rows };
   const rows = datasets?.reduce((sum, dataset) => sum + dataset.rows, 0) ?? 0;

@@ -5,6 +5,8 @@ import { choicesOf, responds, supports, type LabelFilter, type TablePage } from 
 import { Button } from '../../components/button.tsx';
 import { Select } from '../../components/select.tsx';
 import { TextField } from '../../components/text-field.tsx';
+import { api } from '../../app/api.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { isLabelledInApp, useValueMessages, type Review } from './review.ts';
 
@@ -21,9 +23,15 @@ type RowFiltersProps = {
 type Options<Value> = readonly (readonly [value: Value, name: string])[];
 
 export function RowFilters({ review: { card, summary }, filter, shown, onChange }: RowFiltersProps): ReactElement {
-  const { t } = useTexts();
+  const { t, format } = useTexts();
   const word = useValueMessages();
-  const [hasMore, setMore] = useState(filter.label !== null || filter.by !== null || filter.part !== null);
+  const [hasMore, setMore] = useState(
+    [filter.label, filter.by, filter.part, filter.file].some((value) => value !== null),
+  );
+  const { answer: files } = useCallResult(
+    async () => (hasMore ? await api.labels.files({ dataset: card.dataset }) : []),
+    `${hasMore} ${card.version}`,
+  );
   const predictions: Options<LabelFilter['predicted']> = card.form
     ? card.form.fields.flatMap((field, at) =>
         (choicesOf(field) ?? []).map(
@@ -86,6 +94,15 @@ export function RowFilters({ review: { card, summary }, filter, shown, onChange 
             options={parts.filter((part) => card.rows[part] > 0).map((part) => [part, t(`importing.split.${part}`)])}
             value={filter.part}
             onChange={(part) => onChange({ part })}
+          />
+          <Filter
+            label={t('question.files.name')}
+            options={(files ?? []).map(({ number, fileName, atMs }) => [
+              number,
+              `${fileName} (${format.dateTime(atMs)})`,
+            ])}
+            value={filter.file}
+            onChange={(file) => onChange({ file })}
           />
         </>
       ) : (

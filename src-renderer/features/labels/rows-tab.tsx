@@ -1,6 +1,6 @@
 // Shows a dataset's table. The enclave does the filtering and paging, so the window holds one page at a time.
 
-import { useState, type ReactElement } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import type { LabelFilter, TablePage } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
@@ -33,6 +33,7 @@ export function RowsTab({ review, isToReview, onToReview }: RowsTabProps): React
   const [isExporting, setExporting] = useState(false);
   // The table returns from a review with the filters that it had.
   const [chosen, setChosen] = useState(() => queryOf(useReviewStore.getState(), dataset, earlier));
+  useEffect(() => useReviewStore.setState({ query: null }), []);
   const change = (changed: Partial<LabelFilter>): void =>
     setChosen({ ...chosen, filter: { ...chosen.filter, ...changed }, page: 0 });
   const search = useThrottled(chosen.filter.search, searchIntervalMs, '');
@@ -43,6 +44,8 @@ export function RowsTab({ review, isToReview, onToReview }: RowsTabProps): React
     JSON.stringify([query, revision, prediction?.state]),
     true,
   );
+  const remarkOn = useRemark(review, query.filter);
+  const remark = answer && remarkOn(answer);
   const toReview = answer?.toReview ?? 0;
   return (
     <div className="stack">
@@ -71,7 +74,7 @@ export function RowsTab({ review, isToReview, onToReview }: RowsTabProps): React
           <span className="num" role="status">
             {answer && t('labels.matches', { shown: format.count(answer.matches), total: format.count(answer.total) })}
           </span>
-          {answer && earlier === undefined && <BlindRows shown={answer} filter={query.filter} />}
+          {remark && <span> · {remark}</span>}
         </p>
         <Button icon="download" onPress={() => setExporting(true)}>
           {t('labels.export.open')}
@@ -94,24 +97,19 @@ export function RowsTab({ review, isToReview, onToReview }: RowsTabProps): React
   );
 }
 
-/** Says how the model in use does in the random check, or how many rows a filter on predictions cannot find. */
-function BlindRows({
-  shown,
-  filter: { predicted },
-}: {
-  readonly shown: TablePage;
-  readonly filter: LabelFilter;
-}): ReactElement | null {
-  const { t } = useTexts();
-  const { open, checked, right } = shown.sample;
-  if (predicted !== null && predicted !== 'hidden' && shown.hidden > 0)
-    return <span> · {t('labels.notListed', { count: shown.hidden })}</span>;
-  if (open + checked === 0) return null;
-  return (
-    <span>
-      {' · '}
-      {checked > 0 && t('review.sample.checked', { right, checked })}{' '}
-      {open > 0 && t('review.sample.open', { rows: open })}
-    </span>
-  );
+/** Returns a function that explains which rows a page lists or lacks, or else says how the model does in the random check. */
+function useRemark({ card, earlier }: Review, { predicted }: LabelFilter): (shown: TablePage) => string {
+  const { t, format } = useTexts();
+  return ({ total, hidden, ofPatient, model, sample: { open, checked, right } }) => {
+    const left = card.rows.train + card.rows.validation + card.rows.test - total;
+    if (ofPatient > 0) return t('labels.ofPatient', { rows: format.count(ofPatient) });
+    if (earlier !== undefined) return left > 0 ? t('labels.leftSince', { rows: format.count(left) }) : '';
+    if (predicted !== null && predicted !== 'hidden' && hidden > 0) return t('labels.notListed', { count: hidden });
+    if (open + checked === 0) return model ? t('labels.model.predicts') : '';
+    const sentences = [
+      checked > 0 && t('review.sample.checked', { right, checked }),
+      open > 0 && t('review.sample.open', { rows: open }),
+    ];
+    return sentences.filter(Boolean).join(' ');
+  };
 }

@@ -85,7 +85,7 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
       </SourceTrigger>
       {(request !== null || (choice.failure !== null && choice.failure !== dismissed)) && (
         <Dialog
-          title={t('question.add.title')}
+          title={shown ? t('question.add.titleOf', { file: shown.fileName }) : t('question.add.title')}
           onClose={close}
           actions={
             <>

@@ -2,6 +2,8 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  hasFields,
+  specOf,
   typedLabels,
   type DatasetEntry,
   type FailureRecord,
@@ -23,7 +25,8 @@ import { SourceTrigger } from '../dataset-import/source-choosing.tsx';
 import { fieldProblems, newField, schemaOf, type FieldDraft } from '../forms/field-drafts.ts';
 import { FieldEditor } from '../forms/field-editor.tsx';
 
-const tasks = ['classification', 'multi-label', 'spans', 'fields'] as const;
+const labelledTasks = ['classification', 'multi-label', 'spans'] as const;
+const tasks = [...labelledTasks, 'fields'] as const;
 
 type LabelFile = { readonly ticket: string; readonly fileName: string; readonly columns: readonly ValueColumn[] };
 
@@ -59,7 +62,7 @@ function QuestionDialog({
   const choice = useSourceChoice(async ({ ticket, fileName }) =>
     setFile({ ticket, fileName, columns: await api.labels.valueColumns({ dataset, ticket }) }),
   );
-  const labels = typed ?? (task === 'classification' ? t('labelling.source.usual') : '');
+  const labels = typed ?? (specOf(task).target.kind === 'class' ? t('labelling.source.usual') : '');
   const column =
     file?.columns.find(({ name }) => name === columnName) ?? (file?.columns.length === 1 ? file.columns[0] : undefined);
   const problems = fieldProblems(
@@ -68,13 +71,14 @@ function QuestionDialog({
   );
   const questionOf = async (): Promise<Question> => {
     if (column) return { title, task: column.task, column: column.name };
-    if (task !== 'fields') return { title, task, labels: typedLabels(labels) };
+    const labelled = labelledTasks.find((one) => one === task);
+    if (labelled) return { title, task: labelled, labels: typedLabels(labels) };
     const { form } = await api.models.readForm({ schema: schemaOf(drafts), columns: [], others: [] });
-    return { title, task, form };
+    return { title, task: 'fields', form };
   };
   const create = async (): Promise<void> => {
     setChecked(true);
-    if (title.trim() === '' || (!file && task === 'fields' && problems.some(Boolean))) return;
+    if (title.trim() === '' || (!file && hasFields(task) && problems.some(Boolean))) return;
     setPending(true);
     try {
       const asked = await api.labels.ask({ dataset, question: await questionOf(), ticket: file?.ticket });
@@ -127,7 +131,7 @@ function QuestionDialog({
               value={task}
               onChange={setTask}
             />
-            {task === 'fields' ? (
+            {hasFields(task) ? (
               <FieldEditor drafts={drafts} problems={isChecked ? problems : []} onChange={setDrafts} />
             ) : (
               <TextField label={t('labelling.source.labels')} value={labels} onChange={setTyped} />

@@ -97,6 +97,7 @@ function Forms({ card, filler, children }: FormsProps): ReactElement {
       }
       actions={
         <>
+          <ReviewerField usual={usualReviewer} />
           <Button isPending={isKeeping} onPress={() => void finish()}>
             {t('labelling.finish')}
           </Button>
@@ -107,7 +108,6 @@ function Forms({ card, filler, children }: FormsProps): ReactElement {
       end={t('forms.review.end')}
     >
       {children}
-      <ReviewerField usual={usualReviewer} />
     </ReviewView>
   );
 }

@@ -102,6 +102,7 @@ export function LabellingQueue({ card }: { readonly card: DatasetCard }): ReactE
     >
       {view && (
         <>
+          <ReviewerField usual={view.by} />
           <DescriptionSearch
             view={view}
             describe={describe}
@@ -117,7 +118,6 @@ export function LabellingQueue({ card }: { readonly card: DatasetCard }): ReactE
             ]}
           />
           <StoppingAdvice progress={view.progress} />
-          <ReviewerField usual={view.by} />
         </>
       )}
     </ReviewView>

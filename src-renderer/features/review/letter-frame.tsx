@@ -6,7 +6,6 @@ import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { Note } from '../../components/note.tsx';
-import { useAnnounce } from '../../components/use-announce.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { KeyButton, useKeys, type Keys } from './keys.tsx';
 import { LetterText } from './letter-text.tsx';
@@ -58,7 +57,6 @@ export function LetterFrame(props: LetterFrameProps): ReactElement {
   const focusText = (): void => box.current?.focus({ preventScroll: true });
   useEffect(() => (isCorrecting ? onCorrect?.() : focusText()), []);
   const selected = selection && letter[selection.field]?.slice(selection.start, selection.end);
-  useAnnounce(selected ?? null, { topic: 'selection' });
   const move = (to: Move) => (): void => setSelection((before) => moveSelection(letter, before, to));
   const empty = queue.confirmsEmpty ? saving?.empty : undefined;
   const save = (): void => (empty ? setAsking(true) : saving?.onSave());
@@ -90,6 +88,9 @@ export function LetterFrame(props: LetterFrameProps): ReactElement {
           onSelect={setSelection}
           box={box}
         />
+        <span className="visually-hidden" aria-live="polite">
+          {selected}
+        </span>
         <div className="review-bar">
           <KeyButton name="ArrowLeft" sign="←" variant="quiet" isOff={!queue.canUndo} onPress={queue.undo}>
             {t(queue.isReadOnly ? 'review.previous' : 'labelling.undo')}

@@ -7,6 +7,7 @@ import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
+import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { usePredictAdded } from '../question/use-predict-added.ts';
 
@@ -22,8 +23,13 @@ export function RedactButton({ place, words, onRedacted }: RedactButtonProps): R
   const predict = usePredictAdded();
   const [plan, setPlan] = useState<Redaction>();
   const [isPending, setPending] = useState(false);
+  const models = (useApp((state) => state.registered) ?? []).flatMap((entry) => entry.models ?? []);
+  const nameOf = (run: string): string => {
+    const number = models.find(({ id }) => id === run)?.number;
+    return number === undefined ? run : t('question.files.model', { number, run });
+  };
   const preview = async (): Promise<void> => {
-    if (place === null) return void toasts.show({ message: t('review.redact.select') });
+    if (place === null) return void toasts.show({ tone: 'info', message: t('review.redact.select') });
     setPending(true);
     setPlan(await attempt(api.labels.planRedaction(place)));
     setPending(false);
@@ -35,7 +41,9 @@ export function RedactButton({ place, words, onRedacted }: RedactButtonProps): R
     setPending(false);
     setPlan(undefined);
     onRedacted();
-    if (isDone) await predict(place.dataset);
+    if (!isDone) return;
+    toasts.show({ message: t('review.redact.done') });
+    await predict(place.dataset);
   };
   return (
     <>
@@ -58,9 +66,9 @@ export function RedactButton({ place, words, onRedacted }: RedactButtonProps): R
               </p>
             ))}
             <p>{t('review.redact.effect')}</p>
-            {plan.runs.length > 0 && <p>{t('review.redact.runs', { runs: format.list(plan.runs) })}</p>}
+            {plan.runs.length > 0 && <p>{t('review.redact.runs', { runs: format.list(plan.runs.map(nameOf)) })}</p>}
             {plan.runsStopped.length > 0 && (
-              <p>{t('review.redact.stopped', { runs: format.list(plan.runsStopped) })}</p>
+              <p>{t('review.redact.stopped', { runs: format.list(plan.runsStopped.map(nameOf)) })}</p>
             )}
           </div>
         </ConfirmDialog>

@@ -4,16 +4,19 @@ import type { ReactElement } from 'react';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useReviewStore } from './review-store.ts';
+import './review.css';
 
 export function ReviewerField({ usual }: { readonly usual: string }): ReactElement {
   const { t } = useTexts();
   const name = useReviewStore((state) => state.name);
   return (
-    <TextField
-      label={t('labelling.by')}
-      value={name ?? usual}
-      maxLength={300}
-      onChange={(typed) => useReviewStore.setState({ name: typed })}
-    />
+    <div className="reviewer-field">
+      <TextField
+        label={t('labelling.by')}
+        value={name ?? usual}
+        maxLength={300}
+        onChange={(typed) => useReviewStore.setState({ name: typed })}
+      />
+    </div>
   );
 }

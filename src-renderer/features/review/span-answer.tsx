@@ -20,7 +20,7 @@ export function SpanAnswer({ letter, answer: { names, start }, queue }: AnswerPr
   const markAs =
     (selection: TextPlace | null) =>
     (label: number): void => {
-      if (selection === null) return void toasts.show({ message: t('review.entities.select') });
+      if (selection === null) return void toasts.show({ tone: 'info', message: t('review.entities.select') });
       const span = { start: selection.start, end: selection.end, label: names[label] ?? '' };
       setEdited([...without(span), span].toSorted((a, b) => a.start - b.start));
     };

@@ -69,7 +69,9 @@ export function useTableLetter(question: Question, isReadOnly: boolean): (row: O
           value: written(predicted.map(({ value }) => value)),
         },
       probability !== undefined && {
-        term: t(supports(card.task, 'labelling') ? 'labels.columns.probability' : 'review.leastProbability'),
+        term: supports(card.task, 'labelling')
+          ? t('review.probabilityOf', { label: word(first?.value) })
+          : t('review.leastProbability'),
         value: format.percent(probability, 0),
       },
       { term: t(row.id === null ? 'labels.columns.row' : 'labels.columns.id'), value: nameOf(row) },
@@ -77,7 +79,11 @@ export function useTableLetter(question: Question, isReadOnly: boolean): (row: O
       isLabels && hasTarget(card.task) && human && { term: t('review.saved'), value: written(human) },
       row.by !== null && { term: t('labels.columns.by'), value: row.by },
     ];
-    const isTested = row.part === 'test' && predicted !== null;
+    const remarks = [
+      isBlind(row) && t('review.blind'),
+      row.part === 'test' && predicted && t('labels.testRow'),
+      reasons.passages?.length && t('review.passages'),
+    ];
     return {
       row: row.row,
       first: row.first,
@@ -87,7 +93,7 @@ export function useTableLetter(question: Question, isReadOnly: boolean): (row: O
       isPredicted: human === null && predicted !== null,
       marks: reasons.passages?.map((passage) => ({ ...passage, kind: 'passage' as const })) ?? [],
       facts: facts.filter((fact) => typeof fact === 'object' && fact !== null),
-      remark: isBlind(row) ? t('review.blind') : isTested ? t('labels.testRow') : undefined,
+      remark: remarks.filter(Boolean).join(' '),
       warnings: sayRowNotes(warningsIn(reasons.notes), language),
     };
   };

@@ -1,6 +1,6 @@
 // Reviews the rows that the table's filters select, in the table's order.
 
-import { useState, type ReactElement } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import {
   noLabelFilter,
   type DatasetCard,
@@ -13,6 +13,7 @@ import { go } from '../../app/places.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Unread } from '../frame/unread.tsx';
+import { usePrediction } from '../models/use-prediction.ts';
 import { ReviewView } from './review-view.tsx';
 import { useReviewStore, type TableQuery } from './review-store.ts';
 import { ReviewerField } from './reviewer-field.tsx';
@@ -58,6 +59,9 @@ function Rows({
     read: async (row) => await api.labels.text({ dataset, version, row }),
     letterOf: useTableLetter({ card, names }, isReadOnly),
   });
+  // A letter that was just added or redacted gets its prediction while it is shown.
+  const isPredicted = usePrediction()?.state === 'done';
+  useEffect(() => (isPredicted && position !== null ? queue.reload() : undefined), [isPredicted]);
   const tab = isReadOnly ? 'details' : filter.isToReview ? 'review' : 'letters';
   return (
     <ReviewView
@@ -68,21 +72,25 @@ function Rows({
       }
       progress={
         position && queue.letter
-          ? t('review.position', { at: format.count(position.at), rows: format.count(position.rows) })
+          ? `${t('review.position', { at: format.count(position.at), rows: format.count(position.rows) })}${isReadOnly ? '' : ` · ${t('review.savedCount', { saved: format.count(position.saved) })}`}`
           : undefined
       }
       actions={
-        <Button
-          variant={queue.letter === null ? 'primary' : undefined}
-          onPress={() => void settled().then(() => go({ kind: 'dataset', name: dataset, tab }))}
-        >
-          {t('labelling.finish')}
-        </Button>
+        <>
+          {!isReadOnly && <ReviewerField usual={by} />}
+          <Button
+            variant={queue.letter === null ? 'primary' : undefined}
+            onPress={() => void settled().then(() => go({ kind: 'dataset', name: dataset, tab }))}
+          >
+            {t('labelling.finish')}
+          </Button>
+        </>
       }
       queue={{ ...queue, confirmsEmpty: true, isReadOnly }}
-      end={t('review.end', { count: position?.saved ?? 0 })}
-    >
-      {!isReadOnly && <ReviewerField usual={by} />}
-    </ReviewView>
+      end={t('review.end', {
+        saved: format.count(position?.saved ?? 0),
+        skipped: format.count(position?.skipped ?? 0),
+      })}
+    />
   );
 }

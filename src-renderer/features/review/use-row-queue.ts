@@ -121,7 +121,7 @@ export function useRowQueue<Row>({ dataset, batchFrom, firstRow = null, read, le
         if (newest === null || row === undefined || newest.steps.length === 0) return null;
         await drafts.settled();
         if (newest.steps.at(-1) && !(await api.labels.undo({ dataset, row })))
-          toasts.show({ message: t('review.notUndone') });
+          toasts.show({ tone: 'caution', message: t('review.notUndone') });
         return await show({ ...newest, at: newest.at - 1, steps: newest.steps.slice(0, -1) });
       }),
     reload,
@@ -129,7 +129,8 @@ export function useRowQueue<Row>({ dataset, batchFrom, firstRow = null, read, le
   const position = view && {
     at: view.at + 1,
     rows: view.rows.length + view.later,
-    saved: view.steps.filter(Boolean).length,
+    saved: view.steps.filter((isSaved) => isSaved).length,
+    skipped: view.steps.filter((isSaved) => !isSaved).length,
   };
   return { queue, position, usualReviewer: view?.by ?? '', settled };
 }

@@ -71,6 +71,7 @@ export const data: Texts<typeof english> = {
     figures: 'Inhalt',
     facts: 'Steckbrief',
     source: 'Quelle',
+    withLaterFiles: '{{file}} und spätere Dateien',
     sourceValue: '{{file}}, {{rows}} Zeilen, {{errors}} nicht lesbar',
     columns: 'Behaltene Spalten',
     split: {

@@ -70,7 +70,7 @@ export const decisions: Texts<typeof english> = {
   record: 'Änderung eintragen',
   recorded: 'Die Änderung ist eingetragen.',
   modelUsedWithdrawn:
-    'Sein Training hat später widerrufene Briefe verwendet (zuletzt {{certificate}}). Trainieren Sie erneut, um es zu ersetzen.',
+    'Sein Training hat Briefe verwendet, die später widerrufen, entfernt oder geschwärzt wurden (Bescheinigung {{certificate}}). Es behält das daraus Gelernte, bis Sie erneut trainieren.',
   lookup: {
     open: 'Patienten nachschlagen',
     title: 'Dieser Patient',

@@ -43,6 +43,8 @@ export const question: Texts<typeof english> = {
     'Das Formular geht von der früheren Studie aus. Dieser Computer wird zur Studienleitung, und jedes Krankenhaus stimmt erneut zu. Einstellungen ohne eigenes Feld stehen am Ende.',
   created: 'Erstellt',
   earlier: 'Version {{version}} (schreibgeschützt)',
+  newValues:
+    'Werte, die seit dieser Version eingegeben wurden, zählen hier nicht mit. Sie sind gespeichert, und das nächste Training verwendet sie.',
   withoutValue: 'Zeilen ohne Wert, die weder zum Training noch zum Test dienen: {{rows}}.',
   files: {
     title: 'Dateien',
@@ -60,6 +62,7 @@ export const question: Texts<typeof english> = {
   add: {
     open: 'Briefe hinzufügen …',
     title: 'Briefe hinzufügen',
+    titleOf: 'Briefe aus {{file}} hinzufügen',
     added: 'Neu',
     changed: 'Geändert',
     unchanged: 'Unverändert',

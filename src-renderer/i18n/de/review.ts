@@ -29,8 +29,11 @@ export const review: Texts<typeof english> = {
   notTaken: 'Alle früheren Werte sind gespeichert.',
   notUndone:
     'Dieser Wert bleibt gespeichert, weil sich die Briefe inzwischen geändert haben oder Cloister neu gestartet wurde. Korrigieren Sie ihn stattdessen.',
-  end_one: 'Es gibt keine weiteren Briefe. Sie haben {{count}} Wert gespeichert.',
-  end_other: 'Es gibt keine weiteren Briefe. Sie haben {{count}} Werte gespeichert.',
+  end: 'Es gibt keine weiteren Briefe. Gespeichert: {{saved}}. Übersprungen: {{skipped}}.',
+  savedCount: 'gespeichert: {{saved}}',
+  probabilityOf: 'Wahrscheinlichkeit für „{{label}}“',
+  passages:
+    'Für das Modell spricht eine markierte Textstelle am stärksten für das Label dahinter. Das Modell kann etwas übersehen, lesen Sie daher auch den Rest.',
   keys: {
     label: 'Die Taste eines Labels speichert dieses Label und führt zum nächsten Brief.',
     labels: 'Die Taste eines Labels schaltet es ein oder aus, und die Eingabetaste speichert.',
@@ -60,7 +63,8 @@ export const review: Texts<typeof english> = {
     letters_one: '{{count}} Brief von „{{title}}“ enthält diese Wörter.',
     letters_other: '{{count}} Briefe von „{{title}}“ enthalten diese Wörter.',
     effect:
-      'Genau diese Wörter werden durch [NAME] ersetzt, auch in später hinzugefügten Briefen. Die Briefe entfallen aus den früheren Versionen, und eine Bescheinigung hält das fest. Das lässt sich nicht rückgängig machen.',
+      'Diese Wörter werden zu [NAME], in dieser Schreibweise oder in Großbuchstaben, auch in später hinzugefügten Briefen. Frühere Versionen dieser Briefe lassen sich nicht mehr öffnen oder zum Training verwenden. Das lässt sich nicht rückgängig machen.',
+    done: 'Der Identifikator wurde geschwärzt. Ein eingesetztes Modell sagt diese Briefe nun erneut vorher.',
     runs: 'Diese Modelle wurden mit den Wörtern trainiert und behalten das Gelernte: {{runs}}.',
     stopped: 'Diese Läufe werden gestoppt: {{runs}}.',
     confirm: 'Überall schwärzen',
@@ -68,7 +72,7 @@ export const review: Texts<typeof english> = {
   ask: {
     open: 'Neue Fragestellung …',
     title: 'Neue Fragestellung zu diesen Briefen',
-    help: 'Die neue Fragestellung verwendet die Briefe von „{{title}}“ mit ihrer Schwärzung, ihren Einwilligungen und ihrer Aufteilung. Später hinzugefügte Briefe dienen beiden.',
+    help: 'Die neue Fragestellung verwendet die Briefe von „{{title}}“ mit ihrer Schwärzung, den Einwilligungen und der Aufteilung in Trainings- und Testdaten. Später hinzugefügte Briefe dienen beiden. Vor dem Training braucht sie eine eigene Erlaubnis.',
     name: 'Titel der Fragestellung',
     noName: 'Geben Sie einen Titel ein, etwa „Rauchen in Briefen“.',
     task: 'Was möchten Sie über jeden Brief wissen?',
@@ -78,7 +82,7 @@ export const review: Texts<typeof english> = {
       spans: 'Entitäten im Text, etwa Medikamente',
       fields: 'Ein Formular mit mehreren Feldern',
     },
-    fromFile: 'Labels aus der Spalte einer Datei übernehmen …',
+    fromFile: 'Das Label jedes Briefs aus einer Datei übernehmen …',
     inApp: 'Stattdessen in Cloister vergeben',
     column: 'Spalte von {{file}} mit den Labels',
     columnLabels_one: '{{name}} ({{count}} Label)',

@@ -68,6 +68,7 @@ export const data = defineTexts({
     figures: 'Contents',
     facts: 'Dataset card',
     source: 'Source',
+    withLaterFiles: '{{file}} and later files',
     sourceValue: '{{file}}, {{rows}} rows, {{errors}} unreadable',
     columns: 'Columns kept',
     split: {

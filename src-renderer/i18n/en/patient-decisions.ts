@@ -67,7 +67,7 @@ export const decisions = defineTexts({
   record: 'Record this change',
   recorded: 'The change is recorded.',
   modelUsedWithdrawn:
-    'Its training used letters that were later withdrawn (most recently by {{certificate}}). Train again to replace it.',
+    'Its training used letters that were later withdrawn, removed or redacted (certificate {{certificate}}). It keeps what it learned from them until you train again.',
   lookup: {
     open: 'Look up patient',
     title: 'This patient',

@@ -41,6 +41,8 @@ export const question = defineTexts({
     'The form starts from the earlier study. This computer becomes the study office, and each hospital agrees again. Settings without a field are listed at the end.',
   created: 'Created',
   earlier: 'Version {{version}} (read-only)',
+  newValues:
+    'This does not count the values that were entered since this version. They are saved, and the next training uses them.',
   withoutValue: 'Rows without a value, which are not used for training or testing: {{rows}}.',
   files: {
     title: 'Files',
@@ -58,6 +60,7 @@ export const question = defineTexts({
   add: {
     open: 'Add letters…',
     title: 'Add letters',
+    titleOf: 'Add letters from {{file}}',
     added: 'New',
     changed: 'Changed',
     unchanged: 'Unchanged',

@@ -28,8 +28,11 @@ export const review = defineTexts({
   notTaken: 'All earlier values are saved.',
   notUndone:
     'This value stays saved, because the letters have changed or Cloister has restarted since. Correct it instead.',
-  end_one: 'There are no further letters. You have saved {{count}} value.',
-  end_other: 'There are no further letters. You have saved {{count}} values.',
+  end: 'There are no further letters. Saved: {{saved}}. Skipped: {{skipped}}.',
+  savedCount: 'saved: {{saved}}',
+  probabilityOf: 'Probability of “{{label}}”',
+  passages:
+    'For the model, a marked passage speaks most for the label after it. The model can miss something, so read the rest too.',
   keys: {
     label: 'Press a label’s key to save that label and go to the next letter.',
     labels: 'A label’s key switches it on or off, and Enter saves.',
@@ -55,7 +58,8 @@ export const review = defineTexts({
     letters_one: '{{count}} letter of “{{title}}” has these words.',
     letters_other: '{{count}} letters of “{{title}}” have these words.',
     effect:
-      'Exactly these words are replaced by [NAME], also in letters that you add later. The letters leave the earlier versions, and a certificate records that. This cannot be undone.',
+      'These words become [NAME], as written here or in capitals, also in letters that you add later. Earlier versions of these letters can no longer be opened or trained on. This cannot be undone.',
+    done: 'The identifier was redacted. A model in use now predicts these letters again.',
     runs: 'These models have trained on the words, and keep what they have learned: {{runs}}.',
     stopped: 'These runs are stopped: {{runs}}.',
     confirm: 'Redact everywhere',
@@ -63,7 +67,7 @@ export const review = defineTexts({
   ask: {
     open: 'New question…',
     title: 'New question about these letters',
-    help: 'The new question uses the letters of “{{title}}” with their redaction, consent and sets. Letters that you add later serve both.',
+    help: 'The new question uses the letters of “{{title}}” with their redaction, their patients’ consent, and their division into training and test sets. Letters that you add later serve both. Before you train on it, it needs its own permission.',
     name: 'Title of the question',
     noName: 'Enter a title, such as “Smoking in letters”.',
     task: 'What do you want to know about each letter?',
@@ -73,7 +77,7 @@ export const review = defineTexts({
       spans: 'Entities in the text, such as drugs',
       fields: 'A form with several fields',
     },
-    fromFile: 'Take labels from a file’s column…',
+    fromFile: 'Take each letter’s label from a file…',
     inApp: 'Label in Cloister instead',
     column: 'Column of {{file}} with the labels',
     columnLabels_one: '{{name}} ({{count}} label)',

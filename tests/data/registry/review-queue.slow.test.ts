@@ -52,11 +52,12 @@ it('filters on predictions and sorts by probability, without revealing a blind r
   expect(page.rows.at(-1)).toMatchObject({ probability: expect.any(Number), notes: ['wording'] });
 });
 
-it('finds letters by separate words, by a quoted phrase and by their patient’s ID', async () => {
+it('finds letters by separate words, by a quoted phrase, by their file and by their patient’s ID', async () => {
   const { queue } = await predictedSite();
   expect(await queue({ search: '"day 12"  SEEN' })).toEqual([42]);
   expect(await queue({ search: '"seen day"' })).toEqual([]);
   expect(await queue({ search: 'day seen' })).toHaveLength(40);
+  expect(await queue({ file: 2 })).toEqual(await queue({ search: 'day seen' }));
   expect(await queue({ search: ' 007 ' })).toEqual(expect.arrayContaining([6, 46]));
 });
 

@@ -128,7 +128,7 @@ test('the table finds who has it, and a second question takes at most 5 clicks',
     const { clicks } = await effortOf('a second question', page, async () => {
       await press(page, 'New question…');
       await page.keyboard.type('Smoking');
-      await app.pick(join(app.home, `${dataset}.jsonl`), async () => await press(page, /^Take labels from a file/));
+      await app.pick(join(app.home, `${dataset}.jsonl`), async () => await press(page, /^Take each letter’s label/));
       await see(page, 'smoker (2 labels)');
       await press(page, 'Create question');
       await expect(page.getByRole('heading', { level: 1, name: 'Smoking' })).toBeVisible();

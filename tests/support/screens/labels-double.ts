@@ -105,6 +105,7 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
       matches: 300,
       total: 300,
       toReview: isImported() ? 0 : 88,
+      ofPatient: 0,
       hidden: isImported() ? 0 : 8,
       sample: isImported() ? { open: 0, checked: 0, right: 0 } : { open: 8, checked: 12, right: 11 },
       version: 1,

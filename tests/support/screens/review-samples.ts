@@ -58,6 +58,6 @@ export function samplePrediction({ task, form }: DatasetCard): Pick<OpenedRow, '
       }
     : {
         predicted: [predicted('yes', 0.87)],
-        reasons: { notes: ['wording'], probabilities, passages: [passage] },
+        reasons: { notes: ['wording'], probabilities, passages: [{ ...passage, label: 'yes' }] },
       };
 }

@@ -110,8 +110,8 @@ const reasonsSchema = z.object({
   notes: predictionNotesSchema,
   /** The most probable labels, in descending order. */
   probabilities: z.array(z.object({ label: z.string(), probability: z.number() })).optional(),
-  /** The deciding passages. Each names its label if a letter can have several. */
-  passages: z.array(textPlaceSchema.extend({ label: z.string().optional() })).optional(),
+  /** The deciding passages, each with the label for which it speaks. */
+  passages: z.array(textPlaceSchema.extend({ label: z.string() })).optional(),
   spans: rowSpansSchema.optional(),
   fields: z.array(filledValueSchema.pick({ quote: true, review: true })).optional(),
   checked: checkedResponseSchema.optional(),
@@ -178,6 +178,8 @@ export const tablePageSchema = z.object({
   toReview: count,
   /** The number of rows that hide their prediction. */
   hidden: count,
+  /** The number of matches whose patient's ID is the search. */
+  ofPatient: count,
   /** The random sample of added rows: how many await a value, how many have one and a prediction, and how many of those agree. */
   sample: z.object({ open: count, checked: count, right: count }),
   model: tableModelSchema.nullable(),

@@ -20,6 +20,8 @@ export const labelFilterSchema = z.strictObject({
   label: z.union([count, z.literal('skipped')]).nullable(),
   by: labellerSchema.nullable(),
   part: part.nullable(),
+  /** The number of the file that brought the row. */
+  file: count.nullable(),
   /** A patient ID, or words and "quoted phrases" that the redacted text or the record ID must all contain, ignoring case. */
   search: z.string().max(300),
   isToReview: z.boolean(),
@@ -35,6 +37,7 @@ export const noLabelFilter: LabelFilter = {
   label: null,
   by: null,
   part: null,
+  file: null,
   search: '',
   isToReview: false,
   predicted: null,

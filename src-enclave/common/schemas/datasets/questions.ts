@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { formSchema } from '../tasks/fields/form.ts';
-import { hasPair, type Task } from '../tasks/index.ts';
+import { specOf, type Task } from '../tasks/index.ts';
 import { datasetIdSchema } from './dataset.ts';
 import { toLabelSchema } from './labelling.ts';
 
@@ -39,7 +39,7 @@ export const valueColumnSchema = z.object({
 export type ValueColumn = z.infer<typeof valueColumnSchema>;
 
 /** False if a row is not one letter, but a pair of texts or a conversation. */
-export const hasLetters = (task: Task): boolean => !hasPair(task) && task !== 'chat';
+export const hasLetters = (task: Task): boolean => ['text', 'question'].includes(specOf(task).input);
 
 /** What redacting a missed identifier does in all questions that share the letters. */
 export const redactionSchema = z.object({

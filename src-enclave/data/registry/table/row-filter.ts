@@ -3,6 +3,7 @@
 import { isBlind, needsReview } from '../../../common/schemas/datasets/dataset-table.ts';
 import type { LabelFilter } from '../../../common/schemas/datasets/label-review.ts';
 import { hasLabelSets, hasOffsets } from '../../../common/schemas/tasks/index.ts';
+import { fileOfRow, filesOf, type ListedFile } from '../additions/dataset-files.ts';
 import { ownHashes } from '../consent/row-gate.ts';
 import { PeopleSearch } from '../find-people.ts';
 import type { DatasetTable, JoinedRow } from './dataset-table.ts';
@@ -24,6 +25,7 @@ export class RowFilter {
   readonly #table: DatasetTable;
   readonly #filter: LabelFilter;
   readonly #patterns: readonly RegExp[];
+  readonly #files: readonly ListedFile[];
   readonly #patient: ReadonlySet<number>;
   /** The probabilities of the label that is asked for, in a task with several labels for each text. */
   readonly #ofLabel: ReadonlyMap<number, number | null> | null;
@@ -34,6 +36,7 @@ export class RowFilter {
     this.#table = table;
     this.#filter = filter;
     this.#patterns = patternsOf(search);
+    this.#files = filter.file === null ? [] : filesOf(data, card);
     const hashes = search.trim() === '' ? [] : new PeopleSearch(data.vault, [search]).hashesAt(0);
     this.#patient = new Set(data.datasets.consent.gateOf(card.dataset).linkedWith(hashes));
     this.#ofLabel =
@@ -48,13 +51,14 @@ export class RowFilter {
   }
 
   matches(row: JoinedRow): boolean {
-    const { isToReview, label, by, part } = this.#filter;
+    const { isToReview, label, by, part, file } = this.#filter;
     const texts = [row.id, row.source.first, row.source.second];
     return (
       (!isToReview || needsReview(row.status)) &&
       (label === null || (label === 'skipped' ? row.isSkipped : row.labels.includes(label))) &&
       (by === null || row.by === by) &&
       (part === null || row.part === part) &&
+      (file === null || fileOfRow(this.#files, row.source)?.number === file) &&
       this.#hasPrediction(row) &&
       (this.#patterns.every((pattern) => texts.some((text) => pattern.test(text ?? ''))) || this.isOfPatient(row))
     );

@@ -15,7 +15,8 @@ export function reasonsFor({ card, data: { vault } }: DatasetTable, row: JoinedR
   // The details of a model that is no longer in use stay stored, but its values are not shown.
   if (isBlind(row) || predicted === null)
     return { notes: details?.notes.filter((note) => note === 'empty' || note === 'too-long') ?? [] };
-  const { notes = [], passage, passages = passage && [passage], form, checked, spans, probabilities } = details ?? {};
+  const { notes = [], passage, passages = [], form, checked, spans, probabilities } = details ?? {};
+  const own = passage ? [{ ...passage, label: String(predicted[0]?.value) }] : [];
   const labels = tableModelOf(vault, card.dataset)?.labels ?? [];
   return {
     notes,
@@ -25,7 +26,7 @@ export function reasonsFor({ card, data: { vault } }: DatasetTable, row: JoinedR
       .sort((a, b) => b.probability - a.probability)
       .slice(0, maxProbabilities),
     // Offsets no longer apply after a steward has redacted the text further, and marking a whole text explains nothing.
-    passages: passages?.filter(
+    passages: [...passages, ...own].filter(
       ({ field, start, end, textLength }) =>
         source[field]?.length === textLength && end - start < source[field].trim().length,
     ),

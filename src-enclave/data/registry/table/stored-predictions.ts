@@ -29,7 +29,7 @@ const passageSchema = textPlaceSchema.extend({ textLength: z.int() });
 
 const detailsSchema = z.object({
   probabilities: z.array(z.number()).optional(),
-  /** The passage that supports a single label, or those of several. */
+  /** The passage that supports a single predicted label, and those of any other labels. */
   passage: passageSchema.optional(),
   passages: z.array(passageSchema.extend({ label: z.string() })).optional(),
   spans: z.array(rowSpansSchema.element).optional(),

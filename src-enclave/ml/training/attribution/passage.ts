@@ -57,6 +57,9 @@ function scoredWindows(
   return { windows, logits };
 }
 
+const leadsOf = (logits: readonly (readonly number[])[], label: number): number[] =>
+  logits.map((own) => (own[label] ?? 0) - sumOf(own) / own.length);
+
 /** A text with one window is its own passage. @param windowLogits This text's per-window logits from `ModelSession.predict`. */
 export function decidingPassage(
   reader: Reader,
@@ -65,7 +68,7 @@ export function decidingPassage(
   label: number,
 ): DecidingPassage {
   const { windows, logits } = scoredWindows(reader, texts, windowLogits);
-  const window = predictedClass(logits.map((own) => (own[label] ?? 0) - sumOf(own) / own.length));
+  const window = predictedClass(leadsOf(logits, label));
   const text = expectDefined(windows[window], 'window').source.trim();
   return { window, text, ...(reader.reading.patientLevel && { start: startOf(texts.first, windows, window) }) };
 }
@@ -79,4 +82,24 @@ export function passagesOfLabels(
 ): string[] {
   const { windows, logits } = scoredWindows(reader, texts, windowLogits);
   return labels.map((label) => windows[predictedClass(logits.map((own) => own[label] ?? 0))]?.source.trim() ?? '');
+}
+
+/**
+ * Returns the passage of the label that came second, if it stands out from the text's usual window more than the predicted label's passage
+ * does. A letter without a finding has no evidence for "no", so this is where a missed finding would be.
+ */
+export function rivalPassage(
+  reader: Reader,
+  texts: Texts,
+  windowLogits: Float32Array,
+  label: number,
+  rival: number,
+): string | undefined {
+  const { windows, logits } = scoredWindows(reader, texts, windowLogits);
+  const prominenceOf = (one: number): number => {
+    const sorted = leadsOf(logits, one).toSorted((a, b) => b - a);
+    return (sorted[0] ?? 0) - (sorted[Math.floor(sorted.length / 2)] ?? 0);
+  };
+  if (prominenceOf(rival) <= prominenceOf(label)) return undefined;
+  return windows[predictedClass(leadsOf(logits, rival))]?.source.trim();
 }

@@ -108,9 +108,8 @@ export class TableView {
   async #select(filter: LabelFilter) {
     const check = (this.#check ??= await RandomCheck.of(this.table));
     const selection = new RowFilter(this.table, filter);
-    const counts = { total: 0, toReview: 0, hidden: 0, sample: { open: 0, checked: 0, right: 0 } };
+    const counts = { total: 0, toReview: 0, hidden: 0, ofPatient: 0, sample: { open: 0, checked: 0, right: 0 } };
     const ranked: { readonly row: number; readonly rank: number }[] = [];
-    let hasFoundPatient = false;
     for await (const joined of this.table.rows()) {
       const one = check.applyTo(joined);
       if (one.status === 'sample') counts.sample.open++;
@@ -122,10 +121,10 @@ export class TableView {
       if (needsReview(one.status)) counts.toReview++;
       if (hidesPrediction(one)) counts.hidden++;
       if (!selection.matches(one)) continue;
-      hasFoundPatient ||= selection.isOfPatient(one);
+      if (selection.isOfPatient(one)) counts.ofPatient++;
       ranked.push({ row: one.row, rank: selection.rankOf(one) });
     }
-    if (hasFoundPatient && !this.#searchedPatients.has(filter.search)) {
+    if (counts.ofPatient > 0 && !this.#searchedPatients.has(filter.search)) {
       await this.#log('patient.searched');
       this.#searchedPatients.add(filter.search);
     }

@@ -97,17 +97,25 @@ function locate(passage: string, { text, pair }: Case): PredictionDetails['passa
   return { field: isInPair ? 'second' : 'first', start, end: start + passage.length, textLength: whole.length };
 }
 
+/** Returns the passages of several labels, or that of a single label's rival. */
+function passagesOf(prediction: Prediction, { labels }: Predictor): PredictionDetails['passages'] {
+  if (prediction.kind !== 'label' && prediction.kind !== 'labels') return undefined;
+  const found =
+    prediction.kind === 'label'
+      ? prediction.rival && [prediction.rival]
+      : prediction.passages?.map((text, at) => ({ text, label: prediction.labels[at] ?? -1 }));
+  return found?.flatMap(({ text, label }) => {
+    const place = locate(text, prediction.read);
+    return place ? { ...place, label: labels[label] ?? '' } : [];
+  });
+}
+
 function detailsOf(prediction: Prediction, model: Predictor, form: Form | undefined): PredictionDetails {
   return {
     notes: notesOn(prediction),
     ...('probabilities' in prediction && { probabilities: prediction.probabilities.map(rounded) }),
     ...(prediction.kind === 'label' && { passage: locate(prediction.passage.text, prediction.read) }),
-    ...(prediction.kind === 'labels' && {
-      passages: prediction.passages?.flatMap((text, at) => {
-        const place = locate(text, prediction.read);
-        return place ? { ...place, label: model.labels[prediction.labels[at] ?? -1] ?? '' } : [];
-      }),
-    }),
+    passages: passagesOf(prediction, model),
     ...(prediction.kind === 'spans' && {
       spans: prediction.spans.map(({ start, end, label }) => ({ start, end, label })),
     }),
