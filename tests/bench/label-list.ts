@@ -94,7 +94,7 @@ async function timeReview(): Promise<void> {
     await page.getByRole('option', { name: 'yes' }).click();
     await page.getByText('hide their predictions').waitFor();
     await page.getByRole('button', { name: /^Review these/ }).click();
-    await timed('first letter', () => page.getByRole('document').waitFor());
+    await timed('first letter', () => page.getByRole('document', { name: 'Redacted text' }).waitFor());
     const times = (await page.evaluate(acceptLetters, 100)).map(Math.round).toSorted((a, b) => a - b);
     process.stdout.write(
       `next letter       median ${times[50]} ms, 95th percentile ${times[95]} ms, longest ${times[99]} ms\n`,

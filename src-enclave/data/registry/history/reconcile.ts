@@ -22,8 +22,8 @@ import {
   type LastingEntry,
 } from './stored-history.ts';
 
-/** The bookmark passes other than lasting entries only once there are this many, which saves a write for each. */
-const maxRecordsReadAgain = 256;
+/** The bookmark passes other than lasting entries only once there are this many. That saves writes, but each entry reads them again. */
+const maxRecordsReadAgain = 16;
 
 type Logged = LastingEntry & { readonly entry: AuditEntry };
 type Stores = { readonly vault: Vault; readonly folder: string; readonly log: AuditChain };
