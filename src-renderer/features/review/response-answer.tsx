@@ -20,7 +20,8 @@ export function ResponseAnswer({ letter, answer, queue }: AnswerProps<Answer>): 
   const { t } = useTexts();
   const { start, predicted } = answer;
   const editor = useRef<HTMLDivElement>(null);
-  const [response, setResponse] = useState(start ?? '');
+  const [typed, setTyped] = useState<string | null>(null);
+  const response = typed ?? start ?? '';
   return (
     <LetterFrame
       letter={letter}
@@ -37,7 +38,7 @@ export function ResponseAnswer({ letter, answer, queue }: AnswerProps<Answer>): 
         <>
           {predicted?.checked && <CheckedText text={predicted.text} checked={predicted.checked} />}
           <div ref={editor}>
-            <TextArea label={t('review.response')} value={response} rows={6} onChange={setResponse} />
+            <TextArea label={t('review.response')} value={response} rows={6} onChange={setTyped} />
           </div>
         </>
       )}

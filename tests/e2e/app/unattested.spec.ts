@@ -168,6 +168,13 @@ test('a real study on an unattested server is created, signed and run', { tag: '
           await cedar.pick(join(folder, 'letters.csv'), async () => await press(cedar.page, 'Add letters…'));
           await press(cedar.page, 'Add');
           await expect(cedar.page.getByText('Needs review (120)')).toBeVisible();
+          const predicted = cedar.page.getByRole('row').filter({ hasText: /%.*Needs review/ });
+          await predicted.first().getByRole('button', { name: 'Open' }).click();
+          await expect(
+            cedar.page.getByRole('document', { name: 'Redacted text' }).locator('mark').first(),
+          ).toBeVisible();
+          for (const name of ['Accept prediction', 'Finish']) await press(cedar.page, name);
+          await expect(cedar.page.getByText('Needs review (119)')).toBeVisible();
         });
       });
       await expect(page).not.toHaveTitle(falseClaims);

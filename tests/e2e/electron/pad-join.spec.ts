@@ -6,6 +6,9 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { toLabelSchema } from '../../../src-enclave/common/schemas/datasets/labelling.ts';
+import { askQuestion } from '../../../src-enclave/data/registry/questions/ask-question.ts';
+import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
 import { readPadBookStatus } from '../../../src-enclave/security/channel/pad-book.ts';
 import { builtProgram } from '../../support/built-programs.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -13,6 +16,7 @@ import {
   importFile,
   openStewardData,
   pilotApproval,
+  pilotPermission,
   pilotStudy,
   questionAnswers,
   writePassphrase,
@@ -37,7 +41,7 @@ test.afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Gives each hospital a file of 60 letters, which the partners register. */
+/** Gives each hospital a file of 60 letters, which the partners register. Their question is a second one about stored letters. */
 async function prepareLetters(): Promise<void> {
   writeUnlabelledLetters(at('letters.csv'), 180);
   const [, ...letters] = readFileSync(at('letters.csv'), 'utf8').split('\n');
@@ -49,10 +53,24 @@ async function prepareLetters(): Promise<void> {
     const data = await openStewardData(at(name));
     for (const record of [{ ...pilotStudy, title }, pilotApproval]) data.records.add(record, Date.now());
     const answers = questionAnswers({
-      task: { task: 'classification', dataset: 'letters', title, noun: 'letter', description: '', licence: '' },
-      fields: { columns: { patient_id: 'person', letter: 'text', delirium: 'answer' } },
+      task: {
+        task: 'classification',
+        dataset: 'letters',
+        title: 'Letters',
+        noun: 'letter',
+        description: '',
+        licence: '',
+      },
+      fields: {
+        columns: { patient_id: 'person', letter: 'text' },
+        toLabel: toLabelSchema.parse({ labels: ['a', 'b'] }),
+      },
     });
-    await importFile(data, at(`${name}.csv`), answers);
+    const path = at(`${name}.csv`);
+    await importFile(data, path, answers);
+    const question = { title, task: 'classification', column: 'delirium' } as const;
+    const { dataset } = await askQuestion(new DatasetTable(data, 'letters', Date.now), question, { path }, Date.now());
+    data.records.consent(data.datasets.version(dataset, null).card, pilotPermission);
     data.close();
   }
 }
@@ -81,7 +99,7 @@ test('a hospital joins an unattested study with pads in at most 12 clicks, inclu
       async (name) =>
         await cloister(
           name,
-          `join drive/delirium-for-${name} --approve ${termsHash} --dataset letters --sign Steward --threads 1`,
+          `join drive/delirium-for-${name} --approve ${termsHash} --dataset delirium --sign Steward --threads 1`,
         ),
     ),
   ]);

@@ -185,7 +185,10 @@ export async function askQuestion(
       noteUnstored(vault, first, [...refusers, ...unstoredPatients(vault, source)]);
       copyRecords(table, first, letters);
     },
-  );
+  ).catch(async (error: unknown) => {
+    await datasets.eraseRemoved(later.at(-1));
+    throw error;
+  });
   await datasets.marks.of(later.at(-1) ?? first);
   await withholdValues(data);
   const withValue = letters.filter(({ row }) => outcomes.has(row)).length;
