@@ -68,7 +68,7 @@ export async function prepareQuestions(home: string, tasks: readonly ReviewedTas
     const write = async (name: string, from: number, to: number): Promise<string> => {
       const rows = Array.from({ length: to - from }, (_, at) => ({
         patient_id: `P-${4400 + from + at}`,
-        text: `iron tablets daily for ${from + at} days. Quillfeather has gout, and is <b>well</b>.`,
+        text: `iron tablets daily for ${from + at} days. Quillfeather has gout, and is <code>well</code>.`,
         ...(from === 0 && { label: cell(at), smoker: at % 3 ? 'never' : 'current' }),
       }));
       await writeFile(join(home, name), rows.map((row) => JSON.stringify(row)).join('\n'));

@@ -245,7 +245,7 @@ async function openDataset(
       if (rowsUsed === null) {
         skipped = atStart ?? skipped;
         // Like a local run, a study does not use the rows that are stored without a value.
-        const mayLackValues = kind === 'join' && (card.form ?? card.addition) !== undefined;
+        const mayLackValues = kind === 'join' && (card.form ?? card.addition ?? card.lettersOf) !== undefined;
         const filled = mayLackValues ? await datasets.filledForms.of(card, datasets.revision(dataset)) : null;
         rowsUsed = rowsOf(card) - (await skipExcluded()).size - (filled?.unfilled ?? 0);
       }

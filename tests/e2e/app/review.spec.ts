@@ -56,8 +56,8 @@ test(
       const { page } = app;
       for (const task of tasks) {
         await openQueue(page, task, 'Needs review');
-        await expect(letterOn(page)).toContainText('<b>well</b>');
-        await expect(letterOn(page).locator('b')).toHaveCount(0);
+        await expect(letterOn(page)).toContainText('<code>well</code>');
+        await expect(letterOn(page).locator('code')).toHaveCount(0);
         await expect(letterOn(page).locator('mark').first()).toContainText('iron');
         await expect(page.getByRole('main')).toContainText(
           task === 'generation' ? 'not supported by the input' : '81%',

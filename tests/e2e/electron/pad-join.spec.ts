@@ -16,7 +16,6 @@ import {
   importFile,
   openStewardData,
   pilotApproval,
-  pilotPermission,
   pilotStudy,
   questionAnswers,
   writePassphrase,
@@ -70,7 +69,8 @@ async function prepareLetters(): Promise<void> {
     await importFile(data, path, answers);
     const question = { title, task: 'classification', column: 'delirium' } as const;
     const { dataset } = await askQuestion(new DatasetTable(data, 'letters', Date.now), question, { path }, Date.now());
-    data.records.consent(data.datasets.version(dataset, null).card, pilotPermission);
+    for (const consent of data.records.consentsOf('letters'))
+      data.records.add({ ...consent, id: 'second-question', dataset }, Date.now());
     data.close();
   }
 }
