@@ -31,4 +31,4 @@ export function describeTrainingMode(
 
 /** The figure is that of the sample letters in docs/reference/accuracy.md#in-a-study. */
 export const costOfRounds =
-  'Training in rounds lost about 10 points of F1 in a benchmark in which the hospitals’ label frequencies differed widely. If they differ, synchronous training (--together steps) is better.';
+  'Training in rounds lost about 10 points of F1 in a benchmark in which the hospitals’ label frequencies differed widely. If they differ, synchronous training (--mode steps) is better.';

@@ -372,7 +372,7 @@ export const studyOptions = {
     'use the app’s defaults: secure aggregation with the hospitals’ own keys, synchronous training and pooled results',
   ),
   secureAggregation: toggle(
-    `${protectionOptions.secureAggregation.help}; same as --aggregate secure. Trains in rounds unless you pass --together steps`,
+    `${protectionOptions.secureAggregation.help}; same as --aggregate secure. Trains in rounds unless you pass --mode steps`,
   ),
   minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
     otherwise:
@@ -381,7 +381,7 @@ export const studyOptions = {
   deadline: parsed(
     '<seconds>',
     'deadline',
-    'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --together steps',
+    'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --mode steps',
     {
       otherwise:
         '4 times the slowest hospital’s time, and at least 1 day per round or 10 minutes per step; none with --cut',

@@ -20,10 +20,10 @@ export function aliasOf(syntax: string): string | null {
   return found === undefined ? null : syntax.replace(flagOf(found[0]), flagOf(found[1]));
 }
 
-/** Returns a flag's syntax with both of its names, such as `--batch, --batch-size <n>`. */
+/** Returns a flag's syntax with both of its names, the usual one first, such as `--batch-size, --batch <n>`. */
 export function withAlias(syntax: string): string {
   const alias = aliasOf(syntax);
-  return alias === null ? syntax : `${syntax.replace(/ .*/, '')}, ${alias}`;
+  return alias === null ? syntax : `${alias.replace(/ .*/, '')}, ${syntax}`;
 }
 
 /** Renames each alias to its option's name. @throws Failure option-invalid if both names were given with different values. */

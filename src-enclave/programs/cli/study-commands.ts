@@ -151,7 +151,7 @@ function secureAggregationHint(terms: StudyTerms): readonly string[] {
   const { mode, steps, isSecure, hospitals, flower, counts } = decodeTerms(terms);
   if (isSecure || counts?.given !== undefined || mode === 'split') return [];
   const seen = `${flower ? 'The SuperLink’s operator' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
-  const flags = flower ? '--secure-aggregation' : `--recommended${steps ? '' : ' --together rounds'}`;
+  const flags = flower ? '--secure-aggregation' : `--recommended${steps ? '' : ' --mode rounds'}`;
   const when = hospitals.length < minHospitalsInSum ? ` (requires at least ${minHospitalsInSum} hospitals)` : '';
   return ['', `${seen}. To reveal only the total of all hospitals, use ${flags}${when}.`];
 }

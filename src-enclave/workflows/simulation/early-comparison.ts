@@ -22,6 +22,6 @@ export function worseThanLocalOnly(shared: Metrics, events: readonly RunEvent[])
   const [together, alone] = [found.together, found.alone].map(({ share }) => formatPercent(share));
   return {
     code: 'worse-than-alone-yet',
-    message: `So far, the federated model is worse than the hospitals’ own models: its accuracy on held-out data is ${together}, compared with their mean of ${alone}. Synchronous training learns more if all hospitals can be online at the same time. Use --together steps.`,
+    message: `So far, the federated model is worse than the hospitals’ own models: its accuracy on held-out data is ${together}, compared with their mean of ${alone}. Synchronous training learns more if all hospitals can be online at the same time. Use --mode steps.`,
   };
 }

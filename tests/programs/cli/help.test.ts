@@ -32,7 +32,8 @@ async function helpOf(words: string): Promise<string> {
   return context.stdout.text;
 }
 
-const listedFlags = (help: string): string[] => help.match(/(?<=^ {2})--[\w-]+/gm) ?? [];
+/** A flag with two names counts under the second, which is the option's own. */
+const listedFlags = (help: string): string[] => help.match(/(?<=^ {2}(?:--[\w-]+, )?)--[\w-]+(?= )/gm) ?? [];
 
 describe('help', () => {
   it.each([

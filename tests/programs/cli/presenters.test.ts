@@ -158,9 +158,9 @@ describe('plain lines', () => {
         ...samplePlan,
         federation: samplePlan.federation && { ...samplePlan.federation, together, hospitals, linear },
       };
-      expect(
-        describeEvent({ kind: 'started', startedAt: '', resumed: false, plan })?.includes('--together steps'),
-      ).toBe(isCostly);
+      expect(describeEvent({ kind: 'started', startedAt: '', resumed: false, plan })?.includes('--mode steps')).toBe(
+        isCostly,
+      );
     },
   );
 

@@ -19,7 +19,7 @@ const hospitals = [own(null, 0.3), own('ash', 0.8), own('birch', 0.9)];
 it('is told with both figures and what to do', () => {
   const said = worseThanLocalOnly(metrics(0.5), hospitals)?.message;
   expect(said).toContain('is 50.0%, compared with their mean of 85.0%');
-  expect(said).toContain('--together steps');
+  expect(said).toContain('--mode steps');
 });
 
 it.each([

@@ -5,10 +5,8 @@ import { englishOr, failureFor, phrase } from '../../../common/i18n/failure-mess
 import { readSplit } from '../../../data/rows/split.ts';
 import type { TaskDataset } from '../../../data/rows/task-data.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
+import { minShownCount } from '../../../common/schemas/study/count-terms.ts';
 import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
-
-/** The minimum number of people per label. A rarer label could identify them. */
-const minPeople = 5;
 
 type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset'>;
 
@@ -37,10 +35,10 @@ export async function unprotectedLabelsNote(
   const people = labels.map(() => new Set<string | number>());
   for (const { label, annotations, person, row } of Object.values(examples).flat())
     for (const own of annotations ?? [{ label }]) people[own.label ?? -1]?.add(person ?? row);
-  const rare = people.filter(({ size }) => size < minPeople).length;
+  const rare = people.filter(({ size }) => size < minShownCount).length;
   if (rare > 0)
     throw failureFor('option-invalid', 'labelsNotPrivate', {
-      minimum: minPeople,
+      minimum: minShownCount,
       rare: rare === 1 ? englishOr('one', 1) : String(rare),
     });
   return noteOf('labels-outside-noise', {}, 'List all possible labels with --labels.');

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../base/group-by.ts';
 import { sumBy } from '../../../base/sums.ts';
+import { minShownCount } from '../../study/count-terms.ts';
 import { findNumbers } from './numbers.ts';
 import { fromUcum } from './ucum.ts';
 import { homonymAt, leadingUnit, parseUnit, wordsOfName } from './units.ts';
@@ -120,9 +121,6 @@ export type ValueInLetter = {
   readonly person?: string | undefined;
 };
 
-/** A unit from the letters is stored in the model, so this many people must have it. */
-const minPeople = 5;
-
 /** Returns the unit that the letters write after these values, if at least a quarter of them have one and nearly all of those agree. */
 export function unitInLetters(rows: readonly ValueInLetter[]): string | undefined {
   const read = rows.filter(({ letter }) => letter !== undefined);
@@ -138,6 +136,7 @@ export function unitInLetters(rows: readonly ValueInLetter[]): string | undefine
   });
   const [usual = []] = [...groupBy(found, ({ size }) => size).values()].toSorted((a, b) => b.length - a.length);
   const isCommon = 4 * sumBy(usual, ({ weight }) => weight) >= read.length && usual.length >= 0.8 * found.length;
-  if (!isCommon || new Set(usual.map(({ person }) => person)).size < minPeople) return undefined;
+  // A unit from the letters is stored in the model, so enough people must have it.
+  if (!isCommon || new Set(usual.map(({ person }) => person)).size < minShownCount) return undefined;
   return [...groupBy(usual, ({ written }) => written)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }
