@@ -103,8 +103,10 @@ async function review(app: RunningApp): Promise<void> {
   await press(app, 'Start review');
   await see(app, 'Letter 1 of 80');
   const position = await skipTestForms(app, 1);
-  if (await page.getByRole('button', { name: 'Accept prediction' }).isVisible()) await page.keyboard.press('Space');
-  await expect(page.locator('.form-values > :first-child :focus')).toHaveCount(1);
+  // A form starts with the focus only if one of its fields has no suggestion.
+  const firstField = page.locator('.form-values > :first-child :focus');
+  if ((await firstField.count()) === 0) await page.keyboard.press('Space');
+  await expect(firstField).toHaveCount(1);
   await expect(page.locator('mark').first()).toBeVisible();
   const weight = page.getByLabel('weight_kg (number in kg)');
   await weight.fill('heavy');

@@ -71,7 +71,8 @@ const goHome = async (page: Page): Promise<void> => await page.getByRole('link',
 /** Opens a row, gives it its true label, and returns to the table. */
 async function label(page: Page, id: string): Promise<void> {
   await press(rowOf(page, id), 'Open');
-  for (const name of [truthOf(id), 'Finish']) await press(page, name);
+  await page.getByRole('button', { name: new RegExp(`^${truthOf(id)}\\b`) }).click();
+  await press(page, 'Finish');
 }
 
 async function addLetters(app: RunningApp, file: string, counts: RegExp): Promise<void> {
