@@ -49,10 +49,9 @@ it('warns only the hospital whose labels are swapped, or whose test patients are
   const ends = await Promise.all(
     commands.map((line) => promisify(execFile)(process.execPath, [builtProgram('cloister'), ...wordsOf(line)], place)),
   );
-  expect(ends.map(({ stdout }) => stdout.match(/labels-swapped|test-people-known/g))).toEqual([
-    ['test-people-known'],
-    ['labels-swapped', 'labels-swapped'],
-  ]);
+  expect(
+    ends.map(({ stdout }) => stdout.match(/(?<="kind":"warning","code":")(labels-swapped|test-people-known)/g)),
+  ).toEqual([['test-people-known'], ['labels-swapped', 'labels-swapped']]);
   expect(ends.map(({ stdout }) => stdout.includes('"leakage":{"rows":20,"samePatient":20,'))).toEqual([true, false]);
   expect(ends[1]?.stdout).toMatch(/labels in the training set: no, yes.*"published".*labels in the test set/s);
   expect(readFileSync(join(state, 'status.json'), 'utf8')).not.toContain('swapped');
