@@ -1,4 +1,4 @@
-// Saves the recovery sheet, and offers it above every page once a passphrase was set. The offer does not interrupt the user's work.
+// Saves the recovery sheet, and offers it above the page once a passphrase was set. The offer waits while the user imports or reviews.
 
 import type { ReactElement } from 'react';
 import { create } from 'zustand';

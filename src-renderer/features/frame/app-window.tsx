@@ -92,7 +92,7 @@ export function AppWindow(): ReactElement {
         boundary={<Boundary />}
       >
         <Banners />
-        <RecoverySheetOffer />
+        {place.kind !== 'import' && place.kind !== 'review' && <RecoverySheetOffer />}
         <Screen />
       </AppFrame>
       <RunDialogs />

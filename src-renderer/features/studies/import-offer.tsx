@@ -68,8 +68,7 @@ export function ImportOffer({ study, hasFitting }: ImportOfferProps): ReactEleme
     <>
       {(source === null || isAsked) && vaultFields}
       <div className="row wrap">
-        {hasFitting ? null : <p>{t('studies.agree.noDatasets')}</p>}
-
+        {!hasFitting && vault !== 'absent' && <p>{t('studies.agree.noDatasets')}</p>}
         <SourceTrigger choice={choice} kind="file">
           {button}
         </SourceTrigger>

@@ -17,7 +17,7 @@ export const importing: Texts<typeof english> = {
     'sign-off': 'Unterschrift',
   },
   at: 'Schritt {{number}} von {{steps}}, {{page}}',
-  saved: 'Der Fortschritt wird automatisch gespeichert. Sie können später fortfahren.',
+  saved: 'Der Fortschritt wird automatisch gespeichert.',
   saveAndClose: 'Speichern und schließen',
   back: 'Zurück',
   remove: 'Verwerfen',

@@ -50,8 +50,8 @@ export const trial: Texts<typeof english> = {
   },
   label: 'Labels vergeben …',
   reading: {
-    labels: 'Gelesene Labels und ihre Zeilen:',
-    firstLabels: 'Gelesene Labels in den ersten {{rows}} Zeilen:',
+    labels: 'Zeilen je Label:',
+    firstLabels: 'Zeilen je Label, unter den ersten {{rows}}:',
     more: 'und {{more}} weitere',
     example: 'Zeile {{row}}: {{labels}}',
     none: 'kein Label',

@@ -16,7 +16,7 @@ export const importing = defineTexts({
     'sign-off': 'Sign-off',
   },
   at: 'Step {{number}} of {{steps}}, {{page}}',
-  saved: 'Progress is saved automatically. You can continue later.',
+  saved: 'Progress is saved automatically.',
   saveAndClose: 'Save and close',
   back: 'Back',
   remove: 'Discard',

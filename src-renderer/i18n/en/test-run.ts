@@ -47,8 +47,8 @@ export const trial = defineTexts({
       'This column has too many different labels for a test run. Choose another, or import the file as a dataset.',
   },
   reading: {
-    labels: 'Labels as read, with their rows:',
-    firstLabels: 'Labels as read in the first {{rows}} rows:',
+    labels: 'Rows by label:',
+    firstLabels: 'Rows by label, among the first {{rows}}:',
     more: 'and {{more}} more',
     example: 'Row {{row}}: {{labels}}',
     none: 'no label',

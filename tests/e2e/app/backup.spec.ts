@@ -74,6 +74,8 @@ test('a user starts again, is offered a recovery sheet, and replaces the new dat
         .click();
       for (const label of ['New passphrase', 'Confirm passphrase']) await app.page.getByLabel(label).fill(passphrase);
       await press(app, 'Set passphrase');
+      await expect.poll(async () => (await api.vault.status()).state).toBe('open');
+      await visit(app, 'home');
       await expect(app.page.getByRole('button', { name: 'Not now' })).toBeVisible();
       const folder = await app.saveTo(stick, async () => await press(app, 'Save recovery sheet…'));
       await expect(app.page.getByRole('button', { name: 'Not now' })).toHaveCount(0);

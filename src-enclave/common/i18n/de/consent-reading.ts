@@ -2,7 +2,7 @@
 
 export const consentReading = {
   title: 'Einwilligung der Patienten',
-  help: 'Texte von Patienten, die abgelehnt haben, werden nicht gespeichert. Sie bestätigen die Zuordnung einmal, und sie gilt auch für später hinzugefügte Dateien.',
+  help: 'Texte von Patienten, die abgelehnt haben, werden nicht gespeichert, auch nicht aus späteren Dateien.',
   proposed: 'Vorgeschlagene Zuordnung der Einwilligungen:',
   confirmed: 'Die Einwilligungen werden so gelesen:',
   column: 'Spalte „{{column}}“',

@@ -7,7 +7,7 @@ export const cost = {
   sources: { own: 'Ihre Daten', office: 'laut Studienleitung', assumed: 'angenommen' },
   size: '{{rows}} Trainingszeilen ({{ofRows}}) mit je {{tokens}} Token ({{ofTokens}})',
   testedSize: '{{rows}} Zeilen ({{ofRows}}) mit je {{tokens}} Token ({{ofTokens}})',
-  time: 'etwa {{computeSeconds, seconds}} Rechenzeit bei jetziger Auslastung und {{networkSeconds, seconds}} Übertragung bei {{megabitsPerSecond}} Mbit/s, dazu Wartezeiten auf den Server und andere Krankenhäuser',
+  time: 'etwa {{computeSeconds, seconds}} Rechenzeit bei jetziger Auslastung und {{networkSeconds, seconds}} Übertragung bei {{megabitsPerSecond}} Mbit/s, dazu das Warten auf die anderen',
   openLength: 'Eine leichte Aufgabe kann weniger als die Hälfte dieser Zeit brauchen, eine schwere ein Mehrfaches',
   traffic: 'etwa {{bytesUp, bytes}} gesendet und {{bytesDown, bytes}} empfangen',
   memory: 'etwa {{memoryBytes, bytes}} von {{availableBytes, bytes}}',

@@ -2,7 +2,7 @@
 
 export const consentReading = {
   title: 'Patients’ consent',
-  help: 'Letters of patients who have refused are not stored. You confirm the reading once, and it also applies to the files that you add later.',
+  help: 'Letters of patients who have refused are not stored, now or from later files.',
   proposed: 'Proposed reading of the patients’ consent:',
   confirmed: 'The patients’ consent is read as follows:',
   column: 'Column “{{column}}”',

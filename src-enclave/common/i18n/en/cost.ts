@@ -7,7 +7,7 @@ export const cost = {
   sources: { own: 'your data', office: 'stated by the study office', assumed: 'assumed' },
   size: '{{rows}} training rows ({{ofRows}}) of {{tokens}} tokens ({{ofTokens}})',
   testedSize: '{{rows}} rows ({{ofRows}}) of {{tokens}} tokens ({{ofTokens}})',
-  time: 'about {{computeSeconds, seconds}} of computation at the current load and {{networkSeconds, seconds}} of transfer at {{megabitsPerSecond}} Mbit/s, plus any wait for the server and other hospitals',
+  time: 'about {{computeSeconds, seconds}} of computation at the current load and {{networkSeconds, seconds}} of transfer at {{megabitsPerSecond}} Mbit/s, plus waiting for the others',
   openLength: 'An easy task can take less than half as long, and a hard one several times as long',
   traffic: 'about {{bytesUp, bytes}} sent and {{bytesDown, bytes}} received',
   memory: 'about {{memoryBytes, bytes}} of {{availableBytes, bytes}}',
