@@ -13,16 +13,11 @@ import {
 } from '../../support/steward.ts';
 import { expect, test, withApp } from './app-fixture.ts';
 import { choose } from './permission-form.ts';
-import { addTinyModel, tinyModel, untilState } from './tiny-runs.ts';
-import { goldenJson } from '../../support/golden.ts';
-import { writeRandomModel } from '../../support/random-model.ts';
-import { tinyQwen2 } from '../../support/tiny-chats.ts';
+import { addTinyModel, tinyModel, untilState, writeDecoder } from './tiny-runs.ts';
 import { openDetails } from '../result-details.ts';
 
 async function prepare(home: string): Promise<void> {
-  await addTinyModel(home, (path) =>
-    writeRandomModel(path, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json')),
-  );
+  await addTinyModel(home, writeDecoder);
   const data = await openStewardData(home);
   for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
   const path = join(home, 'notes.csv');

@@ -12,9 +12,10 @@ import {
   pilotStudy,
   questionAnswers,
 } from '../../support/steward.ts';
+import { prepareQuestions } from '../../support/predicted-questions.ts';
 import { expect, test, withApp, type RunningApp } from './app-fixture.ts';
 import { choose } from './permission-form.ts';
-import { addTinyModel, tinyModel, untilRound, untilState } from './tiny-runs.ts';
+import { addTinyModel, tinyModel, untilRound, untilState, writeDecoder } from './tiny-runs.ts';
 
 async function prepare(home: string): Promise<void> {
   await addTinyModel(home);
@@ -111,6 +112,34 @@ test(
     }
   }),
 );
+
+for (const task of ['spans', 'multi-label', 'generation'] as const)
+  test(`the hospitals attest the server and use pads for the task ${task}`, { tag: '@release' }, async () => {
+    const prepareTask = async (home: string): Promise<void> => {
+      await addTinyModel(home, task === 'generation' ? writeDecoder : undefined);
+      await prepareQuestions(home, [task]);
+    };
+    await withApp(
+      async (app) => {
+        await app.api.vault.unlock({ passphrase });
+        const choice = {
+          dataset: task,
+          study: pilotStudy.id,
+          model: tinyModel,
+          hospitals: 2,
+          rounds: 2,
+          data: 'alike',
+        };
+        const { id } = await app.api.runs.start(simulationChoiceSchema.parse({ ...choice, usesProtocol: true }));
+        await untilState(app, id, 'finished', 'failed');
+        const { summary, links } = await app.api.runs.get({ id });
+        expect(summary.failure).toBeNull();
+        const link = { hasApproved: true, attestation: 'accepted', pad: { totalBytes: expect.any(Number) } };
+        expect(links?.hospitals).toMatchObject([link, link]);
+      },
+      { prepare: prepareTask },
+    );
+  });
 
 test(
   'a withdrawal stops the simulation before its next round',

@@ -11,11 +11,8 @@ import {
   questionAnswers,
 } from '../../support/steward.ts';
 import { expect, openDialog, type RunningApp, test, withApp } from './app-fixture.ts';
-import { addTinyModel, untilState } from './tiny-runs.ts';
-import { goldenJson } from '../../support/golden.ts';
+import { addTinyModel, untilState, writeDecoder } from './tiny-runs.ts';
 import { importAnswerSchemas } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
-import { tinyQwen2 } from '../../support/tiny-chats.ts';
-import { writeRandomModel } from '../../support/random-model.ts';
 
 const press = async ({ page }: RunningApp, name: string): Promise<void> =>
   await page.getByRole('button', { name, exact: true }).first().click();
@@ -26,9 +23,7 @@ async function withQuestion(
   work: (app: RunningApp) => Promise<void>,
 ): Promise<void> {
   const prepare = async (home: string): Promise<void> => {
-    await addTinyModel(home, (path) =>
-      writeRandomModel(path, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json')),
-    );
+    await addTinyModel(home, writeDecoder);
     const rows = Array.from({ length: 20 }, (_, at) =>
       JSON.stringify({ text: `gout, and gout again with a cough on day ${at}`, answer }),
     );

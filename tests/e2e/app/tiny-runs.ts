@@ -1,4 +1,4 @@
-// Runs of a few seconds: a tiny model with random weights in the store, and what a run folder holds to compare two by.
+// Helps to test runs of a few seconds: it stores a tiny model with random weights, waits for a run, and hashes its adapter.
 
 import { execFile } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
@@ -8,6 +8,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { RunState, RunSummary } from '../../../src-main/contract/index.ts';
+import { goldenJson } from '../../support/golden.ts';
+import { writeRandomModel } from '../../support/random-model.ts';
+import { tinyQwen2 } from '../../support/tiny-chats.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { expect, type RunningApp } from './app-fixture.ts';
 import { builtProgram } from '../../support/built-programs.ts';
@@ -15,6 +18,10 @@ import { builtProgram } from '../../support/built-programs.ts';
 const run = promisify(execFile);
 
 export const tinyModel = 'tiny-bert';
+
+/** Writes a tiny generative model with random weights, for `addTinyModel`. */
+export const writeDecoder = async (path: string) =>
+  await writeRandomModel(path, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
 
 /** Adds the tiny model with the command line, before the app starts. */
 export async function addTinyModel(
