@@ -142,8 +142,9 @@ function padBookAdvice(path: string, terms: StudyTerms): readonly string[] {
   const command = `Create each party’s folder with its pad book: cloister pad issue ${shellWord(path)} DRIVE --size ${usual}`;
   if (decodeTerms(terms).mode === 'split')
     return [command, 'Add the size of that hospital’s hidden states, which cloister simulate --method split reports.'];
-  const rows = `That covers up to ${formatCount(usualRows)} training rows at each hospital. For ${formatCount(manyRows)} rows, use ${large}.`;
-  return usual === large ? [command] : [command, rows];
+  const margin = 'That size assumes the most traffic that the terms allow, so it exceeds the estimate.';
+  const rows = `It covers up to ${formatCount(usualRows)} training rows at each hospital. For ${formatCount(manyRows)} rows, use ${large}.`;
+  return usual === large ? [command, margin] : [command, margin, rows];
 }
 
 /** Returns a note that the server sees each hospital's update, if the study could use secure aggregation but does not. */
