@@ -33,7 +33,7 @@ export const review: Texts<typeof english> = {
   savedCount: 'gespeichert: {{saved}}',
   probabilityOf: 'Wahrscheinlichkeit für „{{label}}“',
   passages:
-    'Für das Modell spricht eine markierte Textstelle am stärksten für das Label dahinter. Das Modell kann etwas übersehen, lesen Sie daher auch den Rest.',
+    'Laut Modell spricht eine markierte Textstelle am stärksten für das Label dahinter. Das Modell kann etwas übersehen, lesen Sie daher auch den Rest.',
   keys: {
     label: 'Die Taste eines Labels speichert dieses Label und führt zum nächsten Brief.',
     labels: 'Die Taste eines Labels schaltet es ein oder aus, und die Eingabetaste speichert.',
