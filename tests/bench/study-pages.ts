@@ -89,7 +89,7 @@ try {
       adapter: values.adapter === 'head' ? 'head' : 'lora',
       // Short texts make the steps fast, which is the hardest case for the renderer.
       maxTokens: 16,
-      hasMasks: names.length > 2,
+      secureAggregation: names.length > 2,
       server: `ws://127.0.0.1:${await freePort()}`,
     }),
   );

@@ -23,7 +23,7 @@ const adapters: readonly AdapterConfig[] = [
   { kind: 'prefix', virtualTokens: 3, projectionSize: 8 },
 ];
 const rarerAdapters: readonly AdapterConfig[] = [
-  { ...lora, trainsLengths: true, trainsBiases: true },
+  { ...lora, usesDora: true, trainsBiases: true },
   { kind: 'prompt', virtualTokens: 3 },
 ];
 const families = new Map(goldenModels().map(({ modelType, name }) => [modelType, name]));

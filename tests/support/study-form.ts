@@ -25,7 +25,7 @@ export const studyForm = (change: Partial<StudyForm> = {}): StudyForm => ({
   results: 'none',
   compareAlone: false,
   together: 'steps',
-  hasMasks: true,
+  secureAggregation: true,
   epsilon: null,
   serving: 'here',
   server: 'ws://127.0.0.1:7443',

@@ -106,7 +106,7 @@ export function expectCombinable(choices: Choices, task: Task, given: readonly s
 }
 
 /**
- * True if the other options imply training in rounds when `--together` is not given, for example by setting the number of rounds, the
+ * True if the other options imply training in rounds when `--mode` is not given, for example by setting the number of rounds, the
  * epochs in them, or a deadline. One-time pads also imply rounds, because synchronous training would soon use up a pad book.
  */
 export function impliesRounds(choices: Choices, given: readonly string[]): boolean {

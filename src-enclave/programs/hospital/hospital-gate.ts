@@ -1,7 +1,7 @@
 // Sets up the disclosure gate of a hospital that trains or validates in a study.
 
 import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
-import { effectivePrivacy, plannedLearning } from './hospital-site.ts';
+import { effectivePrivacy, plannedPrivacySpend } from './hospital-site.ts';
 import type { Opened, ParentServices } from './open-study-resources.ts';
 
 export function gateOf(opened: Opened, { data, log }: ParentServices & Pick<GateOptions, 'log'>): DisclosureGate {
@@ -17,7 +17,7 @@ export function gateOf(opened: Opened, { data, log }: ParentServices & Pick<Gate
         ? 'a file'
         : {
             expectPermitted: data.expectPermitted,
-            planned: plannedLearning({ ...opened, folder: folder.path }),
+            planned: plannedPrivacySpend({ ...opened, folder: folder.path }),
           },
     rowsSha256: model.inputsSha256,
     journal: folder.responses,

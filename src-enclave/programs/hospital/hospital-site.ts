@@ -49,7 +49,7 @@ export function effectivePrivacy(terms: StudyTerms, { privacy }: Pick<HospitalJo
  * Returns the privacy cost that this hospital plans for the study, with no step taken yet. Returns null if its rows are used without
  * differential privacy, as a validator's always are.
  */
-export function plannedLearning(training: Training): PrivacySpend | null {
+export function plannedPrivacySpend(training: Training): PrivacySpend | null {
   const { terms, hospital, validates } = training.invitation;
   const { mode, privacy } = decodeTerms(terms);
   const { dpSgd } = terms.recipe;

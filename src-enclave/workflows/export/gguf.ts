@@ -195,7 +195,7 @@ export function loraGguf({ trained, precision, nameOf }: ExportJob): Exported {
   const { adapterConfig: adapter } = definition;
   const refuse = (what: string) => cannotHold('gguf-lora', what, 'gguf');
   if (adapter.kind !== 'lora') throw refuse('IA3');
-  if (adapter.trainsLengths) throw refuse('DoRA’s magnitude vectors');
+  if (adapter.usesDora) throw refuse('DoRA’s magnitude vectors');
   if (definition.sparseRows !== null) throw refuse('the base model rows that SPF trains');
   if ([...parameters.keys()].some((name) => name.endsWith('.bias'))) throw refuse('trained biases');
   if (changed !== undefined && changed.size > 0) throw refuse('fully fine-tuned modules of the base model');

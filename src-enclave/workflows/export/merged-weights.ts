@@ -80,7 +80,7 @@ function addLora(
     for (let i = 0, at = output * nextOutput; i < inputSize; i++, at += nextInput)
       values[at] = (values[at] ?? 0) + (change[i] ?? 0);
   }
-  const wanted = trained(names.lengths);
+  const wanted = trained(names.magnitudes);
   if (wanted === undefined) return;
   const of = isEmbedding ? 'columns' : 'rows';
   const factors = vectorNorms(values, outputSize, of).map((length, output) => (wanted[output] ?? 0) / length);

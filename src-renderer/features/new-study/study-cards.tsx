@@ -269,10 +269,10 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
       <div className="stack loose">
         {!isSplit && (
           <RadioGroup
-            label={t('newStudy.fields.hasMasks')}
+            label={t('newStudy.fields.secureAggregation')}
             layout="cards"
-            value={form.hasMasks || isUnattested ? 'masks' : 'sealed'}
-            onChange={(id) => onChange({ hasMasks: id === 'masks' })}
+            value={form.secureAggregation || isUnattested ? 'masks' : 'sealed'}
+            onChange={(id) => onChange({ secureAggregation: id === 'masks' })}
             options={(['masks', 'sealed'] as const).map((id) => ({
               id,
               title: t(`newStudy.${id}`),

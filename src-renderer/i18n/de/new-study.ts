@@ -60,7 +60,7 @@ export const newStudy: Texts<typeof english> = {
     together: 'Trainingsmodus',
     question: 'Frage zu jedem Text (optional)',
     patientLevel: 'Labels auf Patientenebene',
-    hasMasks: 'Was der Server sieht',
+    secureAggregation: 'Was der Server sieht',
     epsilon: 'Differential Privacy',
     serving: 'Art des Servers',
     server: 'Serveradresse',

@@ -59,7 +59,7 @@ export const newStudy = defineTexts({
     together: 'Training mode',
     question: 'Question about each text (optional)',
     patientLevel: 'Patient-level labels',
-    hasMasks: 'What the server sees',
+    secureAggregation: 'What the server sees',
     epsilon: 'Differential privacy',
     serving: 'Type of server',
     server: 'Server address',

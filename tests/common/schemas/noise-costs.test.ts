@@ -51,7 +51,7 @@ it('states the positives that are needed where the data is not known', () => {
 it.each([
   [{}, { describedLabels: ['yes'] }, []],
   [{}, {}, ['--meanings']],
-  [{ noise: 'each' }, {}, ['--meanings', '--together steps']],
+  [{ noise: 'each' }, {}, ['--meanings', '--mode steps']],
   [{ noise: 'each', hospitals: 2 }, {}, ['--meanings']],
   [{ adapter: 'lora' }, {}, ['--adapter head']],
   [{ adapter: 'lora' }, { from: 'earlier' }, []],

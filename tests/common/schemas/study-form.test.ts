@@ -33,12 +33,15 @@ it.each<[Partial<StudyForm>, string]>([
   [{ validators: 'Köln', results: 'pooled' }, 'validators nameTwice Köln'],
   [{ validators: 'elm' }, 'results needsResults '],
   [{ compareAlone: true, results: 'pooled', epsilon: 8 }, 'results combination dpLocalOnly'],
-  [{ hasMasks: false, epsilon: 8 }, 'epsilon combination dpSharesNoise'],
+  [{ secureAggregation: false, epsilon: 8 }, 'epsilon combination dpSharesNoise'],
   [{ server: 'study.example.org' }, 'server badAddress '],
   [{ server: 'ws://here:99999' }, 'server badAddress '],
   [{ server: 'wss://here:7443' }, 'server plainAddress '],
   [{ serving: 'attested' }, 'policy noPolicy '],
-  [{ serving: 'unattested', hasMasks: false, hospitals: 'ash, birch' }, 'hospitals combination unattestedHospitals'],
+  [
+    { serving: 'unattested', secureAggregation: false, hospitals: 'ash, birch' },
+    'hospitals combination unattestedHospitals',
+  ],
   [{ serving: 'unattested', validators: 'elm', results: 'pooled' }, 'validators combination unattestedValidators'],
   [{ serving: 'unattested', results: 'by-hospital' }, 'results combination unattestedResults'],
 ])('a form with %j is told what to change', (change, said) => {
@@ -114,7 +117,7 @@ it('passes on a target sensitivity and subgroups only for two labels', async () 
 
 it('gives --recommended the protections of the app’s form, and refuses it where they do not exist', async () => {
   const { secureAggregation, together, results, ...bare } = flagsOfForm(
-    studyForm({ hasMasks: true, together: 'steps', results: 'pooled' }),
+    studyForm({ secureAggregation: true, together: 'steps', results: 'pooled' }),
   );
   const plan = async (flags: object) => (await planStudy({ ...bare, ...flags }, fakeContext(), ['no', 'yes'])).choices;
   const recommended = await plan({ recommended: true });

@@ -53,7 +53,7 @@ async function createStudy({ api, home }: RunningApp): Promise<string> {
     ],
     adapter: 'head',
     hospitals: 'Ash\nBirch',
-    hasMasks: false,
+    secureAggregation: false,
     feasibility: false,
     modelFor: 'office',
     server: `ws://127.0.0.1:${await freePort()}`,
@@ -169,7 +169,12 @@ test('a question keeps its values and its test rows over three months', { tag: '
         label: truthOf(note),
         status: expect.stringMatching(/labelled|corrected/),
       });
-    expect(last.get('N-199')?.['model']).toContain(id);
+    // The export hides the prediction of an open random check, and with it the model.
+    const predicted = [...last.values()].filter(
+      ({ status = '' }) => !/imported|labelled|corrected|random check/.test(status),
+    );
+    expect(predicted.length).toBeGreaterThan(50);
+    for (const line of predicted) expect(line['model']).toContain(id);
     const scored = [...last.values()].filter(
       ({ set, status = '' }) => set === 'test' && /imported|labelled|corrected/.test(status),
     );

@@ -128,7 +128,7 @@ it('passes the recipe of a simulation on to a study, except for what the form ch
     task: 'pair',
     labels,
     adapter: 'lora',
-    hasMasks: false,
+    secureAggregation: false,
     serving: 'simulated',
   });
   expect(await api.office.draft(form)).toMatchObject({

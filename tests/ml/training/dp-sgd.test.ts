@@ -73,7 +73,7 @@ describe.each(settings)('gradients by person of $name', ({ model, adapter }) => 
 });
 
 it('an adapter whose parts cannot be told apart by text is refused', async () => {
-  const session = tinySession('bert', meanHead(), { ...lora, trainsLengths: true });
+  const session = tinySession('bert', meanHead(), { ...lora, usesDora: true });
   const texts = tinyTexts(meanHead(), 2);
   const step = session.stepByPerson(texts, [0, 1], unbounded, someParameters(session.definition));
   await expect(step).rejects.toThrow('no rule for per-example gradients');

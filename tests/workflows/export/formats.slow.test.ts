@@ -36,7 +36,7 @@ describe('a merged model answers as the adapter does', () => {
     ['LoRA', 'smollm3', {}],
     ['LoRA', 'phi3', {}],
     ['LoRA on tied embeddings', 'gemma3', { adapter: { ...lora, targets: ['embed_tokens', 'q_proj'] } }],
-    ['DoRA on SPF', 'llama_tied', { adapter: { ...lora, trainsLengths: true }, sparse }],
+    ['DoRA on SPF', 'llama_tied', { adapter: { ...lora, usesDora: true }, sparse }],
     ['rsLoRA with biases', 'qwen2', { adapter: { ...lora, isRankStabilized: true, trainsBiases: true } }],
     ['IA3', 'qwen2', { adapter: ia3 }],
   ])('%s on %s', async (_, family, training) => {
@@ -140,7 +140,7 @@ it('a rule of splitting that llama.cpp has no name for gets none', () => {
 });
 
 it.each<[string, Training]>([
-  ['bert', { pooling: 'pooler', adapter: { ...lora, trainsLengths: true } }],
+  ['bert', { pooling: 'pooler', adapter: { ...lora, usesDora: true } }],
   ['distilbert', { pooling: 'mean', adapter: { kind: 'prefix', virtualTokens: 3, projectionSize: null } }],
   ['mpnet', { pooling: 'mean' }],
   ['deberta', { pooling: 'own' }],

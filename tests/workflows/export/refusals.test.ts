@@ -28,7 +28,7 @@ const words = {
 };
 
 it.each<[ExportFormat, RegExp, string, Training]>([
-  ['gguf-lora', /DoRA.*as gguf instead/, 'qwen2', { adapter: { ...lora, trainsLengths: true } }],
+  ['gguf-lora', /DoRA.*as gguf instead/, 'qwen2', { adapter: { ...lora, usesDora: true } }],
   ['gguf-lora', /biases.*as gguf instead/, 'qwen2', { adapter: { ...lora, trainsBiases: true } }],
   ['gguf-lora', /embeddings.*as gguf instead/, 'qwen2', { adapter: { ...lora, targets: ['embed_tokens'] } }],
   ['gguf-lora', /SPF.*as gguf instead/, 'qwen2', { sparse: new Map([['model.layers.1.self_attn.q_proj', [0]]]) }],

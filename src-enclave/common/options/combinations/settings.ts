@@ -131,7 +131,7 @@ const definitions = {
   rounds: {
     title: 'training in rounds',
     chosenBy: ({ together, flower, validate }) =>
-      !validate && (together ? together === 'rounds' && '--together rounds' : Boolean(flower) && 'training in rounds'),
+      !validate && (together ? together === 'rounds' && '--mode rounds' : Boolean(flower) && 'training in rounds'),
   },
   split: { title: 'split training', chosenBy: splitFlag },
   aggregate: {

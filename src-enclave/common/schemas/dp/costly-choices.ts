@@ -9,7 +9,7 @@ import { acceptsDescriptions, labelsWholeTexts, type NoisyRun } from './noise-co
 const choices = {
   adapter: { advice: sentence('noise.adapter', { points: 5 }), flag: '--adapter head' },
   undescribed: { advice: sentence('noise.undescribed', { min: 1, max: 35 }), flag: '--meanings' },
-  rounds: { advice: sentence('noise.rounds', { max: 4 }), flag: '--together steps' },
+  rounds: { advice: sentence('noise.rounds', { max: 4 }), flag: '--mode steps' },
 } as const;
 
 type CostlyChoice = { readonly advice: Sentence; readonly flag: string };

@@ -43,7 +43,7 @@ export function formOfOptions(options: StudyOptions): StudyForm {
     targetSensitivity: options.targetSensitivity,
     together: options.together ?? 'steps',
     // A split study has no secure aggregation, but gets it if the user chooses another method.
-    hasMasks: options.secureAggregation === true || cut !== undefined,
+    secureAggregation: options.secureAggregation === true || cut !== undefined,
     modelFor: options.modelFor,
     queryLimit: options.queryLimit,
     epsilon: options.epsilon ?? null,

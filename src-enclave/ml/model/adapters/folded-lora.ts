@@ -50,7 +50,7 @@ function builtInHash(name: typeof generalModel | DistilledModel): string {
 
 /** True for a LoRA on a distilled encoder that adds to the weights with one scale. DoRA does not: it also rescales them. */
 export function canFold(adapter: AdapterConfig, baseModel: string, sha256: string): boolean {
-  if (adapter.kind !== 'lora' || adapter.trainsLengths === true) return false;
+  if (adapter.kind !== 'lora' || adapter.usesDora === true) return false;
   if (Object.keys({ ...adapter.rankPattern, ...adapter.alphaPattern }).length > 0) return false;
   const model = distilledModelOf(baseModel);
   return model !== undefined && sha256 === builtInHash(model);

@@ -1,7 +1,7 @@
 // Implements LoRA (Hu et al. 2021): y = W·x + s·B·A·x on selected linear layers, with s = alpha / r, or alpha / √r for rsLoRA
 // (Kalajdzievski 2023). DoRA (Liu et al. 2024) uses only the direction of each output's weights in W + s·B·A, and trains their magnitude m
 // separately. Targets, patterns and layers are matched as in PEFT.
-// LoRA is the default adapter of both of the paper's methods (docs/explanations/paper.md). The other adapter is in prefix.ts.
+// LoRA is the default adapter of both of the paper's methods (docs/explanations/paper.md). P-tuning v2 is in prefix.ts, and SPF in sparse.ts.
 
 import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
@@ -24,7 +24,7 @@ export type LoraConfig = {
   readonly layersToTransform: readonly number[] | null;
   readonly trainsBiases?: boolean;
   /** True for DoRA, which trains the magnitudes of the weights separately from their directions. */
-  readonly trainsLengths?: boolean;
+  readonly usesDora?: boolean;
 };
 
 export type LoraTarget = { readonly site: LinearSite; readonly rank: number; readonly scale: number };
@@ -73,7 +73,7 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
   });
 }
 
-type LoraNames = { readonly a: string; readonly b: string; readonly bias: string; readonly lengths: string };
+type LoraNames = { readonly a: string; readonly b: string; readonly bias: string; readonly magnitudes: string };
 
 /** Returns the names of a module's trainable tensors. `path` is the PEFT module path. */
 export function loraNames(path: string, isEmbedding = false): LoraNames {
@@ -82,7 +82,7 @@ export function loraNames(path: string, isEmbedding = false): LoraNames {
     a: `${module}.${isEmbedding ? 'lora_embedding_A' : 'lora_A.weight'}`,
     b: `${module}.${isEmbedding ? 'lora_embedding_B' : 'lora_B.weight'}`,
     bias: `${module}.base_layer.bias`,
-    lengths: `${module}.lora_magnitude_vector.weight`,
+    magnitudes: `${module}.lora_magnitude_vector.weight`,
   };
 }
 
@@ -90,21 +90,21 @@ export function loraNames(path: string, isEmbedding = false): LoraNames {
  * Returns DoRA's factor m / ‖W + s·B·A‖ for each output, [1, out]. The gradient treats the norm as a constant (section 4.3 of the paper).
  * `direction` is [out, in], or [in, out] for an embedding table.
  */
-function magnitudeFactor(graph: Graph, direction: Tensor, lengths: Tensor, isEmbedding = false): Tensor {
+function magnitudeFactor(graph: Graph, direction: Tensor, magnitudes: Tensor, isEmbedding = false): Tensor {
   const op = operators(graph);
-  const shape = [1, ...lengths.shape];
+  const shape = [1, ...magnitudes.shape];
   const norm = op.sqrt(op.reduceSum(op.mul(direction, direction), isEmbedding ? 0 : 1));
-  return op.div(op.reshape(lengths, shape), op.stopGradient(op.reshape(norm, shape)));
+  return op.div(op.reshape(magnitudes, shape), op.stopGradient(op.reshape(norm, shape)));
 }
 
 /**
  * Applies DoRA to a linear layer, given LoRA's additions to its output (`added`) and to its matrix (`change`). The bias is not rescaled.
  */
-function withMagnitudes(graph: Graph, { node }: Tensor, added: Tensor, change: Tensor, lengths: Tensor): Tensor {
+function withMagnitudes(graph: Graph, { node }: Tensor, added: Tensor, change: Tensor, magnitudes: Tensor): Tensor {
   const op = operators(graph);
   const [input, weight, bias] = node.inputs;
   if (!input || !weight) throw new TypeError(`DoRA needs a linear layer, got ${node.operation.kind}`);
-  const factor = magnitudeFactor(graph, op.add(weight, change), lengths);
+  const factor = magnitudeFactor(graph, op.add(weight, change), magnitudes);
   const scaled = op.mul(op.add(graph.apply(node.operation, input, weight), added), factor);
   return bias ? op.add(scaled, bias) : scaled;
 }
@@ -128,11 +128,11 @@ export function loraAdapter(
       ? [{ kind: 'zeros' }, { kind: 'normal', deviation: 1 }]
       : [drawn, { kind: 'zeros' }];
     const vector = (name: string, init: Initializer): AdapterParameter => ({ name, shape: [outputSize], init });
-    const lengths = { kind: 'lengths', weight: `${path}.weight`, of: isEmbedding ? 'columns' : 'rows' } as const;
+    const magnitudes = { kind: 'lengths', weight: `${path}.weight`, of: isEmbedding ? 'columns' : 'rows' } as const;
     return [
       { name: names.a, shape: [rank, inputSize], init: a },
       { name: names.b, shape: [outputSize, rank], init: b },
-      ...(config.trainsLengths ? [vector(names.lengths, lengths)] : []),
+      ...(config.usesDora ? [vector(names.magnitudes, magnitudes)] : []),
       ...(config.trainsBiases && site.hasBias ? [vector(names.bias, { kind: 'weight', weight: `${path}.bias` })] : []),
     ];
   });
@@ -142,7 +142,7 @@ export function loraAdapter(
     return {
       a: graph.parameter(names.a, [rank, site.inputSize]),
       b: graph.parameter(names.b, [site.outputSize, rank]),
-      lengths: config.trainsLengths ? graph.parameter(names.lengths, outputs) : null,
+      magnitudes: config.usesDora ? graph.parameter(names.magnitudes, outputs) : null,
       biasChange:
         config.trainsBiases && site.hasBias
           ? operators(graph).sub(graph.parameter(names.bias, outputs), graph.weight(`${site.path}.bias`, outputs))
@@ -159,14 +159,14 @@ export function loraAdapter(
         const target = byPath.get(site.path);
         if (!target) return baseOutput;
         const op = operators(graph);
-        const { a, b, lengths, biasChange } = trained(graph, target);
+        const { a, b, magnitudes, biasChange } = trained(graph, target);
         const { scale: alpha } = target;
         const dropped = applyDropout(graph, input, training ? config.dropout : 0, `lora ${site.path}`);
         const low = op.matmul(dropped, a, { transposeB: true }); // [rows, rank]
         const added = op.matmul(low, b, { transposeB: true, alpha });
-        const adapted = lengths
+        const adapted = magnitudes
           ? // Delay B·A until this layer runs. Otherwise it would be computed for all layers at once.
-            withMagnitudes(graph, baseOutput, added, op.matmul(b, op.after(a, low), { alpha }), lengths)
+            withMagnitudes(graph, baseOutput, added, op.matmul(b, op.after(a, low), { alpha }), magnitudes)
           : op.add(baseOutput, added);
         return biasChange ? op.add(adapted, biasChange) : adapted;
       },
@@ -174,14 +174,14 @@ export function loraAdapter(
         const target = byPath.get(site.path);
         if (!target) return embedded;
         const op = operators(graph);
-        const { a, b, lengths } = trained(graph, target);
+        const { a, b, magnitudes } = trained(graph, target);
         const { scale: alpha } = target;
         const low = op.gather(op.transpose(a, [1, 0]), op.reshape(ids, [embedded.shape[0] ?? 0])); // [batch·tokens, rank]
         const adapted = op.add(embedded, op.matmul(low, b, { transposeB: true, alpha }));
-        if (!lengths) return adapted;
+        if (!magnitudes) return adapted;
         const table = graph.weight(`${site.path}.weight`, [site.inputSize, site.outputSize]);
         const direction = op.add(table, op.matmul(a, b, { transposeA: true, transposeB: true, alpha }));
-        return op.mul(adapted, magnitudeFactor(graph, direction, lengths, true));
+        return op.mul(adapted, magnitudeFactor(graph, direction, magnitudes, true));
       },
     }),
   };

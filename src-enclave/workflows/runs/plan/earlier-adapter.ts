@@ -43,7 +43,7 @@ export async function flagsOfAdapter(
     alpha: String(made.alpha),
     targets: made.targets === 'all-linear' ? 'all' : [made.targets].flat().join(','),
     ...(made.isRankStabilized && { rslora: true }),
-    ...(made.trainsLengths && { dora: true }),
+    ...(made.usesDora && { dora: true }),
     ...(made.trainsBiases && { biases: true }),
   };
 }
