@@ -1,5 +1,5 @@
 // Turns a file into a registered dataset step by step: it stores the answers, does the work that the next step needs, and finally signs.
-// The steps and their rules are in common/schemas/datasets/import-steps.ts.
+// The steps and their rules are in common/schemas/datasets/import-steps.ts, and register-import.ts stores the signed dataset.
 
 import { basename } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
@@ -8,13 +8,13 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { defaultMasked } from '../identifiers/default-redaction.ts';
 import type { Arrangement } from '../import/arrange-rows.ts';
 import { readOptionsOf, readSource, type RowFilters } from '../import/read-source.ts';
-import { planContent, writeContent } from '../import/build-content.ts';
+import { planContent } from '../import/build-content.ts';
 import { firstRows, sampleRows } from '../import/sample-rows.ts';
 import { FindingDecisions } from '../import/finding-decisions.ts';
 import { MissedIdentifiers } from '../import/missed-identifiers.ts';
 import { sampleTexts } from '../import/text-sample.ts';
 import { readStaging, type Staged } from '../import/staging.ts';
-import { isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { expectSupport, specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { noFacts, type ImportFacts } from '../../common/schemas/datasets/import-facts.ts';
 import type { ImportForms } from '../../common/schemas/datasets/import-forms.ts';
@@ -39,25 +39,19 @@ import type {
 import { redcapIdNote } from '../../common/schemas/datasets/redcap-keys.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import { expectKnownClasses, plausibilityCheckOf, roleOf, viewOf } from './import-answers.ts';
-import { cardOfImport } from './import-card.ts';
 import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
 import type { BeginControls, ImportsOptions, WorkControls } from './import-context.ts';
-import { expectLabelsKept } from './given-labels.ts';
 import { missedWords } from './questions/missed-words.ts';
-import { putRowValues } from './row-values.ts';
+import { registerImport } from './register-import.ts';
 import { sourceFacts } from './source-facts.ts';
 import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
 import { earlierSets } from './earlier/earlier-sets.ts';
 import { nullIfUnreadable } from './row-marks.ts';
-import { keepChoices } from './additions/import-choices.ts';
-import { commitImport, hasOutdatedRevisions, revisedReading } from './additions/import-revisions.ts';
-import { noteUnstored } from './consent/unstored-patients.ts';
+import { hasOutdatedRevisions, revisedReading } from './additions/import-revisions.ts';
 import { isStricterBasis, previewConsent, readWithConsent } from './consent-sources/import-consent.ts';
 import { isOutdated, pendingOfEarlierDraft, requestOf } from './consent-sources/pending-consent.ts';
 import { awaitsSteward } from '../../common/schemas/datasets/consent-reading.ts';
-import { withholdValues } from './consent/withheld-values.ts';
-import { readingChange, storeReadings } from './consent-sources/kept-consent.ts';
 
 /** The part of the reading time that finding the decisions usually takes. */
 const scanShare = 0.1;
@@ -439,58 +433,9 @@ export class Imports {
     const last = this.#planned?.id === id && this.#planned.splitBy === draft.splitBy ? this.#planned : null;
     const arrangement = last?.arrangement ?? (await this.#plan(draft, controls));
     draft = await this.#drafts.read(id);
-    const { vault, records, audit, nowMs } = this.#options;
-    const reading = expectDefined(draft.facts.reading, 'reading');
-    const task = expectDefined(draft.answers.task, 'task');
-    expectLabelsKept(vault, this.#registry.find(task.dataset, null)?.card);
-    const decisions = await this.#decisions(draft);
-    const { pending, request } = expectDefined(await this.#pendingConsent(draft), 'pending consent');
-    const written = await writeContent({
-      staged: this.#staged(draft),
-      decisions,
-      arrangement,
-      content: vault.content,
-      task: task.task,
-      reading,
-      signal: controls.signal,
-    });
-    const card = cardOfImport(draft, written, {
-      version: this.#registry.nextVersion(task.dataset),
-      atMs: nowMs(),
-      decisions,
-    });
-    const lasting = readingChange(vault, { dataset: card.dataset, atMs: card.createdAtMs, kept: pending.toKeep });
-    const { permission } = draft.answers;
-    try {
-      if (permission?.when === 'now') records.check(card, permission);
-      const signed = await commitImport(
-        this.#options.registry,
-        { lasting, draft, card, request, rows: this.#rows(draft) },
-        nowMs,
-      );
-      if (signed !== null) controls.onCertificate?.(signed.certificate);
-      await audit({ kind: 'checked', card }, roleOf(draft));
-      if (card.identifiers.verdict.kind === 'override') await audit({ kind: 'overridden', card });
-      await audit({ kind: isSignedOff(card) ? 'signed' : 'registered-unsigned', card }, roleOf(draft));
-    } catch (error) {
-      await this.#registry.eraseRemoved(card);
-      throw error;
-    }
-    await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
-    vault.database.transaction(() => {
-      this.#registry.register(card, 'ready', written.recordIds);
-      keepChoices(vault, card.dataset, draft.answers);
-      storeReadings(vault, lasting.readings);
-      noteUnstored(
-        vault,
-        card,
-        pending.patients.filter(({ isUnstored }) => isUnstored),
-      );
-      for (const batch of written.places) putRowValues(vault, 'row_place', card, batch);
-      if (permission?.when === 'now') records.consent(card, permission);
-    });
-    await this.#registry.marks.write(card);
-    await withholdValues(this.#options.registry);
+    const consent = expectDefined(await this.#pendingConsent(draft), 'pending consent');
+    const rows = { staged: this.#staged(draft), decisions: await this.#decisions(draft), arrangement };
+    const card = await registerImport(this.#options, this.#drafts, { draft, ...rows, ...consent }, controls);
     await this.#drafts.remove(id);
     this.#planned = null;
     return card;
