@@ -36,7 +36,7 @@ function keptName(figures: Figures, language: ResultLanguage): string | null {
 }
 
 /** Names the model that a run tested. Returns null for the results of earlier releases, which do not record it. */
-export function scoredModelName(figures: Figures, language: ResultLanguage): string | null {
+function scoredModelName(figures: Figures, language: ResultLanguage): string | null {
   const say = keptWords[language];
   if (figures.fineTuning === undefined) return figures.form && !figures.form.baseline ? say.extractor : null;
   return isMixed(figures) ? say.eachFold : say.models[keptModelOf(figures.fineTuning)];

@@ -13,7 +13,7 @@ import {
   type ProgramMode,
 } from '../model/model-definition.ts';
 import { fittingTexts, inParts, trainedAtOnce, type StepResult } from './batching/step-memory.ts';
-import { batchInputs, labelledCount, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
+import { batchInputs, splitByText, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, vectorCountInput, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
 import { wordSourcesOf } from '../model/heads/word-scopes.ts';
 import type { EncodedText } from './batching/encode.ts';
@@ -306,11 +306,9 @@ export class ModelSession {
     const evaluate = (batch: readonly EncodedText[]) => this.#evaluate(batch, atOnce, parameters, signal);
     const ofTokens = (some: readonly EncodedText[]) => predictTokens(some, { classes, atOnce }, evaluate);
     if (head.kind === 'languageModel') {
-      const byText = await this.#knownLosses.of(texts, parameters, async (missing) => {
-        const { rowLosses } = await ofTokens(missing);
-        let end = 0;
-        return missing.map((text) => rowLosses.slice(end, (end += labelledCount([text], head))));
-      });
+      const byText = await this.#knownLosses.of(texts, parameters, async (missing) =>
+        splitByText((await ofTokens(missing)).rowLosses, missing, head),
+      );
       const rowLosses = joined(byText);
       return { logits: new Float32Array(), rowLosses, batch: { labelled: rowLosses.length }, windowLogits: [] };
     }

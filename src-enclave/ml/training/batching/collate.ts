@@ -5,6 +5,7 @@ import { roundUp } from '../../../common/base/round-up.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { minBatchRows } from '../../engine/executor.ts';
 import { classesOf, objectiveOf, type Bucket, type HeadConfig } from '../../model/model-definition.ts';
+import { commonPrefixLength } from '../../model/tokenizer/chat-conversation.ts';
 import type { EncodedText } from './encode.ts';
 
 export type BatchShape = {
@@ -47,10 +48,7 @@ const minSharedFraction = 1 / 16;
 /** Returns how many of each text's first tokens are those of the first text, or null if too few are. */
 function sharedLengths(texts: readonly EncodedText[]): readonly number[] | null {
   const first = texts[0]?.ids ?? [];
-  const lengths = texts.map(({ ids }, row) => {
-    const different = Array.from(ids).findIndex((id, position) => id !== first[position]);
-    return row === 0 ? 0 : different < 0 ? ids.length : different;
-  });
+  const lengths = texts.map(({ ids }, row) => (row === 0 ? 0 : commonPrefixLength(ids, first)));
   return sumOf(lengths) >= minSharedFraction * sumOf(texts.map(({ ids }) => ids.length)) ? lengths : null;
 }
 
@@ -136,6 +134,17 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
 export function labelledCount(texts: readonly EncodedText[], head: HeadConfig): number {
   const { count } = objectiveOf(head);
   return texts.reduce((sum, text) => sum + count(text), 0);
+}
+
+/** Divides a batch's values among its texts. They have `width` values for each row that the loss counts. */
+export function splitByText(
+  values: Float32Array,
+  texts: readonly EncodedText[],
+  head: HeadConfig,
+  width = 1,
+): readonly Float32Array[] {
+  let end = 0;
+  return texts.map((text) => values.slice(end, (end += labelledCount([text], head) * width)));
 }
 
 /** Returns loss weights that add up to 1 for each person, divided equally among their texts and then among each text's labels. */

@@ -11,7 +11,7 @@ import type { AnsweringModel } from '../model-session.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { classOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Matches } from './label-metrics.ts';
-import { labelledCount } from '../batching/collate.ts';
+import { labelledCount, splitByText } from '../batching/collate.ts';
 import { classesOf, type HeadConfig } from '../../model/model-definition.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { ProgressOptions } from '../linear/site.ts';
@@ -93,8 +93,7 @@ export function logitsByText(
   texts: readonly EncodedText[],
   head: HeadConfig,
 ): readonly Float32Array[] {
-  let end = 0;
-  return texts.map((text) => logits.slice(end, (end += labelledCount([text], head) * classesOf(head))));
+  return splitByText(logits, texts, head, classesOf(head));
 }
 
 /** Returns the share of tokens that were truncated, or an empty object if none were. */

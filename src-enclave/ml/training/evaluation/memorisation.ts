@@ -7,7 +7,7 @@ import type { EncodedText } from '../batching/encode.ts';
 import type { ProgressOptions } from '../generation/answers.ts';
 import type { ModelSession } from '../model-session.ts';
 import { evaluationBatch, evenlySpread } from './evaluation.ts';
-import { labelledCount } from '../batching/collate.ts';
+import { labelledCount, splitByText } from '../batching/collate.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 
 /** A passage counts from this length on, because a model predicts shorter phrases without having seen them. */
@@ -32,9 +32,7 @@ export async function lossesByText(
     const batch = texts.slice(start, start + evaluationBatch);
     const { rowLosses } = await session.predict(batch, evaluationBatch, parameters, signal);
     onHeartbeat?.();
-    let row = 0;
-    for (const text of batch)
-      losses.push(rowLosses.slice(row, (row += labelledCount([text], session.definition.head))));
+    losses.push(...splitByText(rowLosses, batch, session.definition.head));
   }
   return losses;
 }
