@@ -21,7 +21,7 @@ it('describes every flag in the section of its command', () => {
   const missing = runnable.flatMap(({ name, flags }) => {
     const section = sections.find((text) => text.startsWith(`${name}\n`)) ?? '';
     return flags
-      .filter((flag) => flag !== '--json' && !new RegExp(`^\\| \`${flag}[\` ,]`, 'm').test(section))
+      .filter((flag) => flag !== '--json' && !new RegExp(`^\\| \`(--[a-z-]+, )?${flag}[\` ,]`, 'm').test(section))
       .map((flag) => `${name} ${flag}`);
   });
   expect(missing).toEqual([]);

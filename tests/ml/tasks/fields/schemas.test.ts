@@ -104,7 +104,7 @@ it.each([
   [{ epsilon: '3' }, '--epsilon'],
   [{ rounds: '2' }, '--rounds'],
   [{ cut: '2' }, '--cut'],
-  [{ together: 'rounds' }, '--together'],
+  [{ together: 'rounds' }, '--mode rounds'],
   [{ channel: 'pad' }, '--channel'],
   [{ aggregate: 'median' }, '--aggregate'],
   [{ schema: undefined }, '--schema'],
