@@ -21,14 +21,14 @@ const withLast = (tensors: NamedTensors): Contribution[] => [
 ];
 
 describe('combineRound', () => {
-  it('is federated averaging to the bit where nothing stands out', () => {
+  it('equals federated averaging bit for bit when there is no outlier', () => {
     const { adapter, standouts, state } = combineRound(start, honest, defaultAggregation, null);
     expect(bitsOf(adapter)).toEqual(bitsOf(federatedAverage(honest)));
     expect(standouts).toEqual([]);
     expect(state).toBeNull();
   });
 
-  it('leaves out a huge change, and names who sent it', () => {
+  it('excludes a huge update and reports who sent it', () => {
     const { adapter, standouts } = combineRound(
       start,
       withLast(changed(start, (value) => value + 1e4)),
@@ -42,7 +42,7 @@ describe('combineRound', () => {
     expect(bitsOf(adapter)).toEqual(bitsOf(federatedAverage(honest.slice(0, -1))));
   });
 
-  it('cuts a large change back to twice what is usual for its rows', () => {
+  it('clips a large update and reports it as an outlier', () => {
     const last = expectDefined(honest.at(-1), 'last').tensors;
     const far = new Map(
       [...last].map(([name, { shape, values }]) => {
@@ -59,20 +59,20 @@ describe('combineRound', () => {
     expect(changeNorm(honestly, adapter)).toBeLessThan(0.6 * changeNorm(honestly, plain));
   });
 
-  it('takes a change for usual that is as long as the rows behind it ask for', () => {
+  it('does not treat a hospital with many more rows as an outlier', () => {
     const many = honest.map((contribution, index) =>
       index === 0 ? { ...contribution, examples: 16_000 } : contribution,
     );
     expect(combineRound(start, many, defaultAggregation, null).standouts).toEqual([]);
   });
 
-  it('leaves out who gave back what it had got, and names it', () => {
+  it('excludes and reports a hospital that returned the adapter unchanged', () => {
     const { adapter, standouts } = combineRound(start, withLast(start), defaultAggregation, null);
     expect(standouts).toEqual([{ participant: 'h7', kind: 'unchanged', times: 0 }]);
     expect(bitsOf(adapter)).toEqual(bitsOf(federatedAverage(honest.slice(0, -1))));
   });
 
-  it('stays where it is when nobody changed anything', () => {
+  it('keeps the adapter when no hospital changed it', () => {
     const idle = honest.map((contribution) => ({ ...contribution, tensors: start }));
     expect(changeNorm(start, combineRound(start, idle, defaultAggregation, null).adapter)).toBeLessThan(1e-6);
   });
@@ -83,7 +83,7 @@ describe('combineRound', () => {
     { rule: 'krum', hostile: 1 },
     { rule: 'multi-krum', hostile: 1 },
     { rule: 'bulyan', hostile: 1 },
-  ])('$rule stays among the honest ones without any clipping', (how) => {
+  ])('$rule stays within the range of the honest updates without clipping', (how) => {
     const { adapter } = combineRound(start, withLast(changed(start, (value) => 1e6 * value)), how, null);
     for (const [name, { values }] of adapter)
       for (const [index, value] of values.entries()) {
@@ -93,7 +93,7 @@ describe('combineRound', () => {
       }
   });
 
-  it('goes on from the state of its server optimiser as it went on without a stop', () => {
+  it('resumes from the state of its server optimiser as if it had not stopped', () => {
     const how: AggregationRule = { rule: 'mean', server: { kind: 'fedadam', rate: 0.01 } };
     const first = combineRound(start, honest, how, null);
     const second = combineRound(first.adapter, contributionsOf(2, 8), how, first.state);
@@ -105,7 +105,7 @@ describe('combineRound', () => {
     );
   });
 
-  it('takes a label’s row of the head from those who trained it', () => {
+  it('averages a label’s row of the head only over the hospitals that trained it', () => {
     const name = `${headName}.weight`;
     const { shape, values: before } = expectDefined(start.get(name), name);
     const width = shape[1] ?? 0;

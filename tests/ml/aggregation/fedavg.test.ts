@@ -97,7 +97,7 @@ describe('federatedAverage', () => {
     expect(() => federatedAverage(list)).toThrow(AggregationError);
   });
 
-  it('refuses to average nothing', () => {
+  it('refuses an empty list of updates', () => {
     expect(() => federatedAverage([])).toThrow(RangeError);
   });
 });

@@ -29,7 +29,7 @@ const rules: readonly (readonly [string, (contributions: readonly Contribution[]
 ];
 
 describe.each(rules)('%s', (_, combine) => {
-  it('does not depend on who arrived first, bit for bit', () => {
+  it('does not depend on the order of arrival, bit for bit', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 1e6 }), fc.integer({ min: 7, max: 11 }), (seed, count) => {
         const contributions = contributionsOf(seed, count);
@@ -40,7 +40,7 @@ describe.each(rules)('%s', (_, combine) => {
     );
   });
 
-  it('leaves what all agree on as it is', () => {
+  it('returns identical updates unchanged', () => {
     const own = adapterOf(5);
     const same = contributionsOf(3, 8).map((contribution) => ({ ...contribution, tensors: own }));
     // A product has many factors: those of LoRA are compared by it elsewhere.
@@ -52,8 +52,8 @@ describe.each(rules)('%s', (_, combine) => {
   });
 });
 
-describe('stretches of coordinates', () => {
-  it('hold every value once, wherever they end', () => {
+describe('coordinateChunks', () => {
+  it('covers every value once, whatever the chunk size', () => {
     const contributions = contributionsOf(1, 3);
     const whole = [...coordinateChunks(contributions)];
     expect(whole).toHaveLength(1);

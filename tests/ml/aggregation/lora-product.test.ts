@@ -38,13 +38,13 @@ describe('averageProducts', () => {
     },
   );
 
-  it('gives one hospital its own product back', () => {
+  it('preserves the product of a single hospital', () => {
     const [own] = contributionsOf(8, 1);
     const product = productOf(expectDefined(own, 'own').tensors);
     expect(distance(productOf(averageProducts([expectDefined(own, 'own')])), product)).toBeLessThan(1e-5);
   });
 
-  it('keeps A alive where nothing was learned yet', () => {
+  it('falls back to the mean of the factors while B is still zero', () => {
     const untrained = contributionsOf(2, 3).map((contribution) => ({
       ...contribution,
       tensors: new Map(

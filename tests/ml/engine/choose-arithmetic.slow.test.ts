@@ -90,7 +90,7 @@ it.each([
   expect(await suitable('avx2', async () => 1, folder)).toEqual([]);
 });
 
-it.each(['int8', 'int16'] as const)('refuses %s for what cannot compute with it', async (arithmetic) => {
+it.each(['int8', 'int16'] as const)('refuses %s for an engine that does not support it', async (arithmetic) => {
   const storeRoot = temporaryFolder();
   await expect(resolveComputing({ engine: 'tfjs', arithmetic, storeRoot })).rejects.toMatchObject({
     code: 'option-invalid',

@@ -7,22 +7,22 @@ import {
 } from '../../../src-enclave/ml/engine/choose-engine.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-it('takes ONNX Runtime where it computes right', async () => {
+it('chooses ONNX Runtime if it computes correctly', async () => {
   expect(await chooseEngine()).toBe('onnx');
 });
 
-it('takes TensorFlow.js where ONNX Runtime fails or computes wrongly', async () => {
+it('chooses TensorFlow.js if ONNX Runtime fails or computes incorrectly', async () => {
   expect(await chooseEngine(async (kind) => ({ isRight: kind === 'tfjs' }))).toBe('tfjs');
 });
 
-it('tries ONNX Runtime again until it was right, and then no more', async () => {
+it('repeats the self-test of ONNX Runtime until it passes, and then caches the result', async () => {
   const folder = temporaryFolder();
   expect(await chooseEngineOnce(folder, async (kind) => ({ isRight: kind === 'tfjs' }))).toBe('tfjs');
   expect(await chooseEngineOnce(folder, async () => ({ isRight: true }))).toBe('onnx');
   expect(await chooseEngineOnce(folder, async () => ({ isRight: false }))).toBe('onnx');
 });
 
-it('says what to do where no engine is right, and keeps the first reason', async () => {
+it('suggests `cloister doctor` if no engine passes the self-test, with the first error as the cause', async () => {
   const error = new Error('no such library');
   await expect(chooseEngine(async () => ({ isRight: false, error }))).rejects.toMatchObject({
     code: 'engine-failed',
@@ -31,7 +31,7 @@ it('says what to do where no engine is right, and keeps the first reason', async
   });
 });
 
-it('takes a graphics processor only when it is asked for one, and only one that computes right', async () => {
+it('chooses a GPU only on request, and only one that computes correctly', async () => {
   const tried: string[] = [];
   const test = (right: string | null) => async (kind: string) => {
     tried.push(kind);
@@ -44,6 +44,6 @@ it('takes a graphics processor only when it is asked for one, and only one that 
   expect(await chooseGpu(test(last))).toBe(last);
 });
 
-it('asks nothing of an engine that was named', async () => {
+it('returns an explicitly chosen engine as it is', async () => {
   expect(await resolveEngine('tfjs', temporaryFolder())).toBe('tfjs');
 });

@@ -59,7 +59,7 @@ describe('all executors agree', () => {
 });
 
 describe('TfjsExecutor', () => {
-  it.runIf(process.env['CLOISTER_TFJS_NODE'])('takes the native library where its folder is named', async () => {
+  it.runIf(process.env['CLOISTER_TFJS_NODE'])('loads the native library if its folder is configured', async () => {
     const { name } = await loadLibrary({ backend: null, threads: 1 });
     expect(name).toBe('tfjs-node 4.22.0');
   });

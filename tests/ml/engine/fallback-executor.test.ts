@@ -32,7 +32,7 @@ function numbered(answer: number, mostRuns = Infinity, error = new Failure('engi
   return { executor, told };
 }
 
-it('goes on with the other from the call that failed, for every program', async () => {
+it('switches every program to the fallback engine, starting with the call that failed', async () => {
   const [first, other] = [numbered(1, 2), numbered(2)];
   const executor = new FallbackExecutor(first.executor, () => other.executor);
   const steps = [await executor.compile(program), await executor.compile(program)];
@@ -45,7 +45,7 @@ it('goes on with the other from the call that failed, for every program', async 
   expect(executor.name).toBe('number 1, which failed; then number 2');
 });
 
-it('passes on what another engine would not mend, and what the other throws', async () => {
+it('rethrows a cancellation, and an error of the fallback engine', async () => {
   const cancelled = numbered(1, 0, new Failure('cancelled', 'Stopped on request.'));
   const stopped = await new FallbackExecutor(cancelled.executor, () => numbered(2).executor).compile(program);
   await expect(stopped.run(inputs)).rejects.toMatchObject({ code: 'cancelled' });

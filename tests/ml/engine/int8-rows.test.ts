@@ -20,7 +20,7 @@ const matrices = fc
   .map((rows) => ({ rows: rows.length, matrix: Float32Array.from(rows.flat()) }));
 
 describe('int8 rows', () => {
-  it('are within half a step of the matrix, row by row', () => {
+  it('are within half a quantisation step of the matrix, row by row', () => {
     fc.assert(
       fc.property(matrices, ({ rows, matrix }) => {
         const quantised = quantiseRows(matrix, rows);
@@ -36,7 +36,7 @@ describe('int8 rows', () => {
     );
   });
 
-  it('of a matrix that came from int8 rows are the same integers', () => {
+  it('are unchanged by dequantising and quantising again', () => {
     const integers = fc.array(fc.integer({ min: -126, max: 126 }), { minLength: columns, maxLength: columns });
     fc.assert(
       fc.property(integers, fc.float({ min: Math.fround(1e-6), max: 1, noNaN: true }), (row, scale) => {
@@ -69,7 +69,7 @@ describe('int8 rows', () => {
     expect(pieces?.values.findIndex((value, i) => value !== whole.values[i])).toBe(-1);
   });
 
-  it('refuse what is not a number, and rows that do not fit', () => {
+  it('refuse non-finite values and a mismatched row count', () => {
     expect(() => quantiseRows(Float32Array.of(1, Number.NaN), 1)).toThrow(/row 0 has a value that is not finite/);
     expect(() => quantiseRows(Float32Array.of(1, -Infinity), 2)).toThrow(/row 1 has a value that is not finite/);
     expect(() => quantiseRows(new Float32Array(5), 2)).toThrow(RangeError);

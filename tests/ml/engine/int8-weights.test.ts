@@ -78,7 +78,7 @@ it('gives the same loss and gradients, and never makes the matrix float32 outsid
   expect(largestDifference(actual, expected)).toBeLessThan(1e-6);
 });
 
-it('looks rows up where the model is small and its matrices are packed, to the same bits', async () => {
+it('gives the same bits for row lookups when a small model’s matrices are packed', async () => {
   const inputs = new Map([['ids', Int32Array.of(3, 2047, 3, 90)]]);
   const parameters = sharedFloats(columns).fill(0.1);
   const results = [plain, held].map(async (weights) => {

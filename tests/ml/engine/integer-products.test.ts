@@ -85,7 +85,7 @@ const distance = (found: Float32Array, wanted: Float32Array): number =>
   Math.hypot(...found.map((value, index) => value - (wanted[index] ?? Number.NaN))) / Math.hypot(...wanted);
 
 describe('a frozen layer in integers', () => {
-  it('gives the sums of rounded rows', async () => {
+  it('equals the product computed from quantised input rows', async () => {
     const steps = await findMaxQuantisedValue();
     const { outputs } = await linear('int8');
     const y = expectDefined(outputs.get('y'), 'y');
@@ -118,7 +118,7 @@ describe('a frozen layer in integers', () => {
     expect(packed.gradients).toEqual(fed.gradients);
   });
 
-  it('is close to float32, in every row by its own measure', async () => {
+  it('has a small relative error against float32 in every row', async () => {
     const [plain, integers] = [await linear('float32'), await linear('int8')];
     for (const [found, wanted, length] of [
       [integers.outputs.get('y'), plain.outputs.get('y'), inner],
@@ -132,14 +132,14 @@ describe('a frozen layer in integers', () => {
       }
   });
 
-  it.each(['none', 'tanh'] as const)('takes a curve (%s) and its gradient in', async (kind) => {
+  it.each(['none', 'tanh'] as const)('gives gradients close to float32 through GELU (%s)', async (kind) => {
     const [plain, integers] = [await throughCurve('float32', kind), await throughCurve('int8', kind)];
     expect(distance(integers.gradients, plain.gradients)).toBeLessThan(0.03);
   });
 });
 
 it.each(['none', 'tanh'] as const)(
-  'the slope of GELU (approximation %s) is a thousandth off at most',
+  'the derivative of GELU (approximation %s) is accurate to a thousandth',
   async (approximation) => {
     const places = Float32Array.from({ length: 4000 }, (_, i) => (i - 2000) / 100);
     const graph = new Graph();

@@ -54,7 +54,7 @@ describe('memory settings', () => {
     expect(first?.outputs).toEqual(second?.outputs);
   });
 
-  it('medium gives the bits of low, with which earlier releases began their runs', async () => {
+  it('medium gives the same bits as low, which runs of earlier releases used', async () => {
     const [[medium], [low]] = [await twoRuns('medium'), await twoRuns('low')];
     expect(medium?.gradients).toEqual(low?.gradients);
     expect(medium?.outputs).toEqual(low?.outputs);

@@ -33,7 +33,7 @@ const isThere = process.env['VK_DRIVER_FILES'] !== undefined;
 it.skipIf(!isThere).each([
   ['bert', meanHead()],
   ['llama_tied', languageModel],
-] as const)('a step of %s is that of the processor', { timeout: 600_000 }, async (model, head) => {
+] as const)('a step of %s gives the loss and gradients of the CPU', { timeout: 600_000 }, async (model, head) => {
   const checkpoint = openGolden(model);
   const definition = new ModelDefinition(checkpoint.config, lora, head);
   const steps = [];
@@ -90,7 +90,7 @@ it.skipIf(!isThere).each([...ofEachFamily])('%s gives the logits of transformers
   expect(largestDifference(outputs.get('logits'), floats(io, 'logits'), texts.mask)).toBeLessThan(1e-4);
 });
 
-it.skipIf(!isThere)('a matrix in 4 bits gives on the GPU what it gives on the processor', async () => {
+it.skipIf(!isThere)('a matrix in 4 bits gives on the GPU what it gives on the CPU', async () => {
   const groups = quantiseGroups(
     new Float32Array(1024 * 768).map((_, i) => Math.sin(0.7 * i)),
     1024,

@@ -32,7 +32,7 @@ function counted(executor: Executor): Executor & { readonly held: () => number }
 }
 
 describe('a lent engine', () => {
-  it('gives each of several borrowers its own numbers, when they ask at once', async () => {
+  it('gives each of several concurrent borrowers its own results', async () => {
     const lender = new EngineLender(own);
     const seeds = [3, 4, 5, 6];
     const asked = await Promise.all(
@@ -57,7 +57,7 @@ describe('a lent engine', () => {
     }
   });
 
-  it('gets back what a borrower compiled: with its end, and when it closes its engine', async () => {
+  it('releases a borrower’s programs when the borrower ends or closes its engine', async () => {
     const executor = counted(own);
     const lender = new EngineLender(executor);
     const { program } = operatorProgram(randomGraph(1));
@@ -74,7 +74,7 @@ describe('a lent engine', () => {
     expect(executor.held()).toBe(0);
   });
 
-  it('writes where the borrower says, and stops waiting when it is told to', async () => {
+  it('writes outputs into the borrower’s buffers, and stops waiting when aborted', async () => {
     const { program, inputs } = operatorProgram(randomGraph(2));
     const compiled = await borrow(new EngineLender(own).lend()).compile(program);
     const { outputs } = await compiled.run(inputs);
@@ -89,7 +89,7 @@ describe('a lent engine', () => {
     await expect(running).rejects.toMatchObject({ code: 'cancelled' });
   });
 
-  it('refuses what is no request, and a program of nobody', async () => {
+  it('refuses a malformed request and an unknown program', async () => {
     const engine = new EngineLender(own).lend();
     await expect(engine.answer({ kind: 'compile', program: { nodes: 'all' } })).rejects.toThrow('nodes');
     const run = {

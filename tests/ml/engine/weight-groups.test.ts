@@ -36,7 +36,7 @@ function eightBits(): WeightGroups {
 describe('groups of 4 bits', () => {
   const groups = quantiseGroups(matrix, rows);
 
-  it('are at most a step away, and exact at the largest magnitude of a group', () => {
+  it('are within one quantisation step, and exact at the largest magnitude of a group', () => {
     const found = floatsOf(groups);
     const isNear = found.every(
       (value, i) =>
@@ -48,11 +48,11 @@ describe('groups of 4 bits', () => {
     expect(found[extreme]).toBeCloseTo(first[extreme] ?? 0, 6);
   });
 
-  it('of what came from groups are the same', () => {
+  it('are unchanged by dequantising and quantising again', () => {
     expect(quantiseGroups(floatsOf(groups), rows)).toEqual(groups);
   });
 
-  it('refuse what is not finite', () => {
+  it('refuse non-finite values', () => {
     expect(() => quantiseGroups(new Float32Array(64).fill(Number.NaN), 2)).toThrow(/not finite/);
   });
 });
@@ -77,7 +77,7 @@ afterAll(async () => await Promise.all(executors.map(async (executor) => await e
 it.each([
   ['4 bits', quantiseGroups(matrix, rows)],
   ['8 bits', eightBits()],
-])('the engine takes groups of %s as they are', async (_, groups) => {
+])('the engine computes directly with groups of %s', async (_, groups) => {
   const plain: WeightSource = { ...noWeights, read: () => floatsOf(groups) };
   const inputs = new Map([['x', Float32Array.from({ length: 3 * columns }, (__, i) => Math.cos(i))]]);
   const [expected, actual] = await Promise.all(

@@ -66,8 +66,8 @@ describe('the embedded model', () => {
   });
 });
 
-describe('one naming', () => {
-  it('gives a bare encoder the names of the full model, with the same numbers', async () => {
+describe('tensor names', () => {
+  it('are those of the full model for a bare encoder, with the same values', async () => {
     const folder = copyOf('bert');
     await editWeights(folder, (tensors) => {
       const encoder = new Map([...tensors].filter(([name]) => name.startsWith('bert.')));
@@ -83,7 +83,7 @@ describe('one naming', () => {
     });
   });
 
-  it('leaves out an output matrix that is tied to the embeddings', async () => {
+  it('leave out an output matrix that is tied to the embeddings', async () => {
     const folder = copyOf('llama_tied');
     await editWeights(folder, (tensors) => {
       const embeddings = tensors.get('model.embed_tokens.weight');
@@ -94,7 +94,7 @@ describe('one naming', () => {
 });
 
 describe('a checkpoint is refused', () => {
-  it('when there is nothing, no configuration or another kind of file', () => {
+  it('when the path or the configuration is missing, or the file is of another kind', () => {
     const folder = temporaryFolder();
     const file = join(folder, 'model.bin');
     writeFileSync(file, 'x');
@@ -135,7 +135,7 @@ describe('a checkpoint is refused', () => {
     expect(() => openCheckpoint(path)).toThrow(failing('model-unsupported', /IQ2_XS/));
   });
 
-  it('when its tokenizer is missing, damaged or of another model — once it is asked for', () => {
+  it('when its tokenizer is missing, damaged or from another model, on first use of the tokenizer', () => {
     const folder = copyOf('bert');
     const path = join(folder, 'tokenizer.json');
     using(folder, (checkpoint) => {

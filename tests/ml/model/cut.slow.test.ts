@@ -75,7 +75,7 @@ describe.each(cases)('$family cut after layer $cut', ({ family, folder, cut }) =
     expect(largestDifference(actual, gradients) / largest(gradients)).toBeLessThan(1e-5);
   });
 
-  it.runIf(behind.length > 0)('trains the prefixes behind the cut alone', async () => {
+  it.runIf(behind.length > 0)('trains only the prefixes of the layers after the cut', async () => {
     const { definition, actual, gradients } = await both(folder, cut, prefix, classification);
     const { shape, offset, length } = expectDefined(definition.layout.entries[0], 'prefix');
     const width = expectDefined(shape[1], 'width');

@@ -18,7 +18,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 const fixture = (...parts: readonly string[]): string => join(import.meta.dirname, '../../fixtures/golden', ...parts);
 const json = (...parts: readonly string[]) => record(JSON.parse(readFileSync(fixture(...parts), 'utf8')));
 
-it('the sparse configuration of a Gemma that also sees gets the defaults of transformers', () => {
+it('fills the partial configuration of a multimodal Gemma with the defaults of transformers', () => {
   const text_config = {
     hidden_size: 2560,
     intermediate_size: 10_240,
@@ -40,23 +40,26 @@ it('the sparse configuration of a Gemma that also sees gets the defaults of tran
   });
 });
 
-it.each(['language_model.model.', 'model.language_model.'])('its text part is found under %s', async (prefix) => {
-  const folder = temporaryFolder();
-  const own = floatTensors(readSafetensorsFile(fixture('models', 'gemma3', 'model.safetensors')));
-  const tensors = new Map([...own].map(([name, tensor]) => [name.replace(/^model\./, prefix), tensor]));
-  tensors.set('vision_tower.vision_model.post_layernorm.bias', { shape: [2], values: new Float32Array(2) });
-  await writeSafetensorsFile(join(folder, 'model.safetensors'), tensors);
-  const config = { model_type: 'gemma3', text_config: json('models', 'gemma3', 'config.json') };
-  writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
-  const { weights } = openCheckpoint(folder);
-  const found = [...weights.tensors.values()].map(
-    ({ name, shape }) => [name, { shape, values: weights.read(name) }] as const,
-  );
-  expect(new Map(found)).toEqual(own);
-  weights.close();
-});
+it.each(['language_model.model.', 'model.language_model.'])(
+  'finds the text model of a multimodal Gemma under %s',
+  async (prefix) => {
+    const folder = temporaryFolder();
+    const own = floatTensors(readSafetensorsFile(fixture('models', 'gemma3', 'model.safetensors')));
+    const tensors = new Map([...own].map(([name, tensor]) => [name.replace(/^model\./, prefix), tensor]));
+    tensors.set('vision_tower.vision_model.post_layernorm.bias', { shape: [2], values: new Float32Array(2) });
+    await writeSafetensorsFile(join(folder, 'model.safetensors'), tensors);
+    const config = { model_type: 'gemma3', text_config: json('models', 'gemma3', 'config.json') };
+    writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
+    const { weights } = openCheckpoint(folder);
+    const found = [...weights.tensors.values()].map(
+      ({ name, shape }) => [name, { shape, values: weights.read(name) }] as const,
+    );
+    expect(new Map(found)).toEqual(own);
+    weights.close();
+  },
+);
 
-it('the token for images needs no embedding; any other does', () => {
+it('allows only the image token to have no embedding', () => {
   const folder = temporaryFolder();
   const load = (content: string) => {
     const added_tokens = [{ id: 5000, content, special: true }];
@@ -78,7 +81,7 @@ it.each([
   );
 });
 
-it('texts of Phi stay where the short factors of LongRoPE hold', () => {
+it('limits Phi to the positions that use the short factors of LongRoPE', () => {
   expect(parseModelConfig(json('models', 'phi3', 'config.json'), 'config.json').maxPositions).toBe(128);
 });
 

@@ -77,7 +77,7 @@ describe('parseModelConfig', () => {
     ['qwen2', { sliding_window: 4096 }, 32_768],
     ['qwen2', { sliding_window: 4096, use_sliding_window: true }, 4096],
     ['roberta', { max_position_embeddings: 514 }, 512],
-  ])('keeps texts of %s with %j to %i tokens', (model_type, more, expected) => {
+  ])('limits texts of %s with %j to %i tokens', (model_type, more, expected) => {
     const fields = { ...llama, num_key_value_heads: 2, max_position_embeddings: 32_768, ...more, model_type };
     expect(parse(fields).maxPositions).toBe(expected);
   });

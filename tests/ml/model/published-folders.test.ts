@@ -38,7 +38,7 @@ const config = {
 };
 const addedAt = '2026-01-02T03:04:05.000Z';
 
-it('a BERT that comes with the tokenizer of another family is marked as that tokenizer says', async () => {
+it('a BERT with another family’s tokenizer uses that tokenizer’s special tokens and type IDs', async () => {
   const folder = join(temporaryFolder(), 'small-multilingual');
   await writeRandomModel(folder, config, tokenizer);
   const store = createModelStore(temporaryFolder());
@@ -49,7 +49,7 @@ it('a BERT that comes with the tokenizer of another family is marked as that tok
   expect(pair).toMatchObject({ ids: [2, 4, 5, 3, 3, 6, 3], typeIds: [0, 0, 0, 0, 0, 0, 0] });
 });
 
-it('weights that are not numbers are found when the model is added, and named', async () => {
+it('reports NaN weights by name when the model is added', async () => {
   const folder = temporaryFolder();
   await writeRandomModel(folder, config, tokenizer);
   const file = readSafetensorsFile(join(folder, 'model.safetensors'));
@@ -81,7 +81,7 @@ async function openClassifier(architecture = 'BertForSequenceClassification'): P
   return openCheckpoint(folder);
 }
 
-it('a training goes on from the published classifier where its labels are those of the rows, and else says why not', async () => {
+it('training starts from the published classifier if its labels match the data, and otherwise says why not', async () => {
   const checkpoint = await openClassifier();
   const rows = (labels: readonly string[]): TaskDataset => ({
     name: 'rows.csv',
@@ -119,7 +119,7 @@ it('a training goes on from the published classifier where its labels are those 
   });
 });
 
-it('an encoder that was published without a head is read by the mean, in runs that began so', async () => {
+it('an encoder published without a head uses mean pooling, in runs that started with it', async () => {
   const poolingOf = (checkpoint: Checkpoint, readsMean: boolean): unknown => {
     const options = trainSchema.parse({ data: 'rows.csv', task: 'classification', text: 'a', label: 'b' });
     const { head } = defineModel(

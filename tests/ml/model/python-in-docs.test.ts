@@ -63,7 +63,7 @@ function opened() {
   return { checkpoint, tokenizer: checkpoint.tokenizer() };
 }
 
-it('is the Python that hospitals on Flower run', () => {
+it('matches the Python code of the Flower integration', () => {
   expect(readFileSync(join(root, 'integrations/flower/cloister_flower/windows.py'), 'utf8')).toContain(
     block('windows'),
   );
@@ -103,7 +103,7 @@ it.runIf(hasPython)('finds the same scopes', () => {
 const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
 
 it.runIf(hasPython).each(['this release', 'many labels', 'pairs', '0.3.0', '0.2.0', '0.1.0'])(
-  'counts the words of %s, and decides alike',
+  'computes the same word counts and decisions for %s',
   async (release) => {
     const fitted = await fittedWordHead(counted, release === 'many labels');
     const { isSalted: _salted, ...unsalted } = fitted;
@@ -138,7 +138,7 @@ it.runIf(hasPython).each(['this release', 'many labels', 'pairs', '0.3.0', '0.2.
 );
 
 it.runIf(withPeft).each(['lora', 'prefix', 'head'] as const)(
-  'gives the probabilities of %s with words in PEFT',
+  'gives the probabilities of %s with a word head in PEFT',
   async (adapter) => {
     const { checkpoint, tokenizer } = opened();
     const folder = temporaryFolder();

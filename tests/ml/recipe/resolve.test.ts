@@ -66,13 +66,13 @@ describe('the batch size in rounds', () => {
     expect(batchFor([200, 200], { split })).toBe(8);
   });
 
-  it('stays as the user chose it, and as a run began with it', () => {
+  it('is kept if the user chose it or a run started with it', () => {
     expect(batchFor([50, 50], {}, { batch: '32' })).toBe(32);
     expect(batchFor([50, 50], {}, { resume: 'runs/one' })).toBe(16);
   });
 });
 
-it('leaves the numbers open if the rows are unknown, and the server then fits them as a simulation does', () => {
+it('is left open if the row counts are unknown, and the server then fits it as a simulation does', () => {
   const unknown = resolve(null, { together: 'steps' }).recipe;
   const known = resolve(dataOf([100, 100]), { together: 'steps' }).recipe;
   expect(unknown.federation?.steps?.fitted).toEqual(['batch', 'epochs', 'learningRate', 'headLearningRate']);
@@ -228,7 +228,7 @@ describe('entity recognition', () => {
       [1200, { batch: 16, passes: 6, steps: 150, rateShare: 1 }],
       [2000, { batch: 24, passes: 6, steps: 167, rateShare: Math.cbrt(1.5) }],
       [20_000, { batch: 64, passes: 6, steps: 625, rateShare: Math.cbrt(4) }],
-    ])('reads %i rows in steps of %j', (rows, length) => {
+    ])('plans %i rows as %j', (rows, length) => {
       expect(lengthOf(rows)).toEqual(length);
     });
 

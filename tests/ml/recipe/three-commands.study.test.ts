@@ -221,7 +221,7 @@ describe('--frozen-layers', () => {
     for (const { frozenLayers, split } of recipes) expect([frozenLayers, split]).toEqual([layers, undefined]);
   });
 
-  it('is refused with a reason where it cannot apply', async () => {
+  it('is refused with a reason if it cannot apply', async () => {
     const flags = { frozenLayers: '1' };
     expect(() => parseTrainOptions({ ...flags, cut: '1' }, machine())).toThrow('both set the number of frozen layers');
     expect(() => parseTrainOptions({ ...flags, adapter: 'prompt' }, machine())).toThrow('lie below');

@@ -57,7 +57,7 @@ describe('a conversation', () => {
       `This one. ${end}That.${end}`,
     ],
     ['dropsSystem', `Which?${end}This one. ${end}Which?${end}That.${end}${eos}`, `This one. ${end}That.${end}`],
-  ] as const)('is written as the template %s has it, and every answer is learned', (name, text, learned) => {
+  ] as const)('is rendered by the template %s, with every response in the loss', (name, text, learned) => {
     expect(shown(encode(templates[name], turns))).toEqual([text, learned]);
   });
 
@@ -69,25 +69,25 @@ describe('a conversation', () => {
     expect(shown(encode(null, turns, reading))[0]).toMatch(/^<\|im_start\|>system\nBe kind\./);
   });
 
-  it('does not learn an answer that is context', () => {
+  it('does not train on a response that is marked as context', () => {
     const messages = turns.map((turn): Message => (turn.role === 'assistant' ? { ...turn, isContext: true } : turn));
     expect(shown(encode(null, messages))[1]).toBe(`That.${end}`);
   });
 
-  it('is asked with the tokens that it was trained with', () => {
+  it('has the same prompt tokens at inference as in training', () => {
     const [trained, asked] = [encode(templates.thinks, turns), encode(templates.thinks, turns, whole, null)];
     expect(trained.target).toMatchObject({ start: asked.ids.length - 1 });
     expect(asked.ids.slice(0, -1)).toEqual(trained.ids.slice(0, asked.ids.length - 1));
   });
 
-  it('loses its last exchange where it is too long, and says how much', () => {
+  it('drops its last exchange if it is too long, and counts the dropped tokens', () => {
     const { length } = encode(templates.thinks, turns).ids;
     const cut = encode(templates.thinks, turns, { ...whole, maxTokens: length - 1 });
     expect(shown(cut)).toEqual([`${open}Which?${end}${open}This one. ${end}`, `This one. ${end}`]);
     expect(cut.unread).toBe(length - cut.ids.length);
   });
 
-  it('is refused with its row and the reason of the template, and without its text', () => {
+  it('is refused with its row number and the template’s error, but without its text', () => {
     expect(() => encode(templates.alternates, withSystem)).toThrow(
       /^Row 5: The model's chat template rejects .*"Take turns, TURN/,
     );
@@ -131,7 +131,7 @@ describe('reasoning', () => {
     expect(shown(encode(null, question, whole, inline))[1]).toBe(inline + end);
   });
 
-  it('makes an earlier response context, because the template drops its reasoning', () => {
+  it('treats an earlier response as context, because the template drops its reasoning', () => {
     const messages = withSystem.map((turn) => (turn.role === 'assistant' ? { ...turn, reasoning: 'Well.' } : turn));
     const text = encode(templates.writesReasoning, messages, thinking, apart);
     expect(shown(text)[1]).toBe(inline + end);
@@ -142,7 +142,7 @@ describe('reasoning', () => {
   });
 });
 
-it('writes a question behind its system prompt', () => {
+it('puts a question after its system prompt', () => {
   const text = encodeAnswer({ first: 'Which?', answer: 'That.' }, plain, model, { ...whole, system: 'Be kind.' });
   expect(shown(text)).toEqual([
     `${open}system\nBe kind.${end}\n${open}user\nWhich?${end}\n${open}assistant\nThat.${end}`,
@@ -150,7 +150,7 @@ it('writes a question behind its system prompt', () => {
   ]);
 });
 
-it('cuts nothing of plain text', () => {
+it('splits plain text into windows without truncating it', () => {
   const first = 'The wound healed well. '.repeat(20);
   const { ids, windows = [], unread } = encodePlainText({ first, answer: null }, plain, model, { maxTokens: 32 });
   expect([decode(ids), unread]).toEqual([`${first}${eos}`, undefined]);

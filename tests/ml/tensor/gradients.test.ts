@@ -23,7 +23,7 @@ describe('gradient rules equal central finite differences in float64', () => {
 });
 
 describe('gradients', () => {
-  it('refuses a loss that is no scalar, and one that does not depend on the target', () => {
+  it('refuses a loss that is not a scalar, and one that does not depend on the target', () => {
     const graph = new Graph();
     const op = operators(graph);
     const [x, y] = [graph.parameter('x', [2]), graph.parameter('y', [2])];
@@ -41,7 +41,7 @@ describe('gradients', () => {
     expect(graph.nodes.some(({ operation }) => operation.kind === 'frozenLinear' && operation.transposed)).toBe(false);
   });
 
-  it('takes what is behind a stopped gradient for a constant', () => {
+  it('treats the input of a stop-gradient as a constant', () => {
     const graph = new Graph();
     const op = operators(graph);
     const x = graph.parameter('x', [2]);

@@ -45,7 +45,7 @@ function opened() {
   return { definition, executor: counting, parameters: someParameters(definition), ran };
 }
 
-it('trains as all layers do, and computes the lower ones once', async () => {
+it('gives the same loss and gradients as the full model, and computes the lower layers once', async () => {
   const { definition, executor, parameters, ran } = opened();
   const texts = tinyTexts(meanHead(), 6);
   const whole = openSession(definition, executor, 0, [texts]);
@@ -64,7 +64,7 @@ it('trains as all layers do, and computes the lower ones once', async () => {
   expect(ran.slice(4)).toEqual(['front', 'back']);
 });
 
-it('computes together what is asked for together', async () => {
+it('computes the lower layers for a whole group of texts at once', async () => {
   const { definition, executor, parameters, ran } = opened();
   const texts = tinyTexts(meanHead(), 6);
   const session = openSession(definition, executor, kept, [texts.slice(0, 3), texts.slice(3)]);
@@ -74,7 +74,7 @@ it('computes together what is asked for together', async () => {
   expect(ran.filter((name) => name === 'front')).toHaveLength(2);
 });
 
-it('gives a text the same bits whatever was asked for before it', async () => {
+it('gives a text the same bits whatever was requested before it', async () => {
   const { definition, executor, parameters } = opened();
   const texts = tinyTexts(meanHead(), 9).map((text, index) =>
     index % 2 === 0 ? text : { ...text, ids: [...text.ids, ...text.ids, ...text.ids, ...text.ids], typeIds: [] },
@@ -86,7 +86,7 @@ it('gives a text the same bits whatever was asked for before it', async () => {
   expect(one.logits).toEqual(other.logits);
 });
 
-it('a borrower of the engine gets the same bits from the states of its lender, who computes them once for both', async () => {
+it('a borrower of the engine gets the same bits from the lender’s cache, which is computed once for both', async () => {
   const { definition, executor, parameters, ran } = opened();
   const texts = tinyTexts(meanHead(), 6);
   const own = openSession(definition, executor, kept, [texts]);

@@ -14,7 +14,7 @@ import { lora, meanHead, someParameters } from './tiny-models.ts';
 
 const builtIn = join(import.meta.dirname, '../../../assets/models/minilm-med');
 
-it('what the words brought adds up to how far the answer moved ahead of that of a blanked text', async () => {
+it('word attributions add up to the change in the prediction’s margin from a blanked text', async () => {
   const checkpoint = openCheckpoint(builtIn);
   const executor = makeExecutor('onnx', checkpoint);
   onTestFinished(async () => {
@@ -66,7 +66,7 @@ it.each(['minilm', 'smollm2', 'tiny_sentencepiece_bpe_style', 'tiny_llama3_style
   },
 );
 
-it('keeps two texts apart, and what is left of one that was cut', () => {
+it('finds the words of both texts of a pair, also if one was truncated', () => {
   const checkpoint = openCheckpoint(builtIn);
   onTestFinished(() => checkpoint.close());
   const tokenizer = checkpoint.tokenizer();

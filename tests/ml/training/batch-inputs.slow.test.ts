@@ -37,13 +37,13 @@ describe('batchInputs', () => {
     expect(batch).toMatchObject({ tokens: 4, labelled: 2 });
   });
 
-  it('counts positions from the virtual tokens on, and names none that a text does not have', () => {
+  it('starts positions after the virtual tokens, and gives padding no position beyond the text', () => {
     const positions = input(batchInputs(texts, { ...shape, virtualTokens: 5 }, 2), 'positions');
     expect(positions.slice(0, 4)).toEqual([5, 6, 7, 7]);
     expect(Math.max(...positions)).toBe(7);
   });
 
-  it('labels the answer of a language model: each token is expected one row earlier', () => {
+  it('labels the response of a language model, with each target shifted by one position', () => {
     const answers = [
       { ids: [11, 12, 13, 14], typeIds: [0, 0, 0, 0], target: { kind: 'completion', start: 2 } as const },
       { ids: [15, 16], typeIds: [0, 0], target: classTarget(0) },
@@ -67,7 +67,7 @@ describe('batchInputs', () => {
     expect([rows(1, 16), rows(4, 16), rows(5, 16), rows(16, 16), rows(5, 6)]).toEqual([4, 4, 8, 16, 6]);
   });
 
-  it('refuses no texts, and more than the bucket holds', () => {
+  it('refuses an empty batch, and more texts than the bucket holds', () => {
     expect(() => batchInputs([], shape, 1)).toThrow(RangeError);
     expect(() => batchInputs([...texts, ...texts, ...texts], shape, 6)).toThrow(/texts, got 6/);
   });
@@ -80,8 +80,8 @@ describe('batchInputs', () => {
 describe.each([
   { model: 'bert', head: meanHead() },
   { model: 'llama_tied', head: languageModel },
-] as const)('filling rows of $model', ({ model, head }) => {
-  it.each(executorKinds)('weigh nothing on %s', async (kind) => {
+] as const)('padding rows of $model', ({ model, head }) => {
+  it.each(executorKinds)('do not affect the loss or the gradients on %s', async (kind) => {
     const session = tinySession(model, head, lora, { kind });
     const parameters = someParameters(session.definition);
     const texts = tinyTexts(head, 5);
@@ -100,7 +100,7 @@ describe.each([
   });
 });
 
-it('takes texts as long as the model has positions, beside a prefix that is no multiple of eight', async () => {
+it('accepts texts of the model’s maximum length, with a prefix whose length is not a multiple of eight', async () => {
   const session = tinySession('bert', meanHead(), { kind: 'prefix', virtualTokens: 5, projectionSize: null });
   const { config } = session.definition;
   const length = config.maxPositions - 5;

@@ -36,7 +36,7 @@ describe('planEpoch', () => {
     expect(ordered.flat()).toEqual(sorted(lengths));
   });
 
-  it('is the same for the same stream, another for another epoch, and wastes less than plain shuffling', () => {
+  it('is deterministic for a stream, differs between epochs, and wastes less than plain shuffling', () => {
     const lengths = Array.from({ length: 500 }, (_, index) => (index * 37) % 128);
     const plan = (epoch: number): number[][] => planEpoch(lengths, 16, createRandom(3, 'batches', epoch));
     expect(plan(1)).toEqual(plan(1));
@@ -64,7 +64,7 @@ describe('planEvaluation', () => {
     );
   });
 
-  it('refuses a batch size that is none', () => {
+  it('refuses an invalid batch size', () => {
     expect(() => planEvaluation([1], 0)).toThrow(RangeError);
     expect(() => planEpoch([1], 1.5, createRandom(1))).toThrow(RangeError);
   });

@@ -15,8 +15,8 @@ const different = [
   [85, 16],
 ];
 
-describe('how hospitals train together', () => {
-  it('is told how far their labels differ', () => {
+describe('the choice of the training mode', () => {
+  it('measures the label skew between hospitals', () => {
     expect(labelSkew(alike)).toBe(0);
     expect(labelSkew(different)).toBeGreaterThan(0.3);
     expect(
@@ -28,7 +28,7 @@ describe('how hospitals train together', () => {
     expect(labelSkew([[], []])).toBe(0);
   });
 
-  it('is step by step on an ordinary line, whatever their labels, and says why', () => {
+  it('is synchronous on an ordinary connection, whatever the labels, and says why', () => {
     const reasonFor = (labelCounts: number[][] | null): string =>
       describeTrainingMode(proposeTogether({ ...builtIn, labelCounts }), 10);
     for (const labelCounts of [alike, different, null])
@@ -43,7 +43,7 @@ describe('how hospitals train together', () => {
     expect(said).toBe('The hospitals fit the model jointly in the linear stage, and no fine-tuning follows.');
   });
 
-  it('is in rounds where steps would keep the line busy for too long, sooner with alike labels', () => {
+  it('is training in rounds on a slow connection, with a higher speed threshold if the labels are alike', () => {
     const slow = { ...builtIn, megabitsPerSecond: 0.1 };
     expect(proposeTogether({ ...slow, labelCounts: alike })).toMatchObject({ together: 'rounds', reason: 'slow-line' });
     expect(proposeTogether({ ...slow, labelCounts: different }).together).toBe('steps');

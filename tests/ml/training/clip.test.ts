@@ -13,7 +13,7 @@ describe('clipByGlobalNorm', () => {
     expect([...gradients]).toEqual([0.5999999046325684, 0, -0.7999998331069946].map(Math.fround));
   });
 
-  it('leaves short gradients bit for bit, bounds long ones and keeps their direction', () => {
+  it('leaves small gradients unchanged bit for bit, and clips large ones without changing their direction', () => {
     fc.assert(
       fc.property(
         fc.array(fc.float({ min: -1e6, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 40 }),
@@ -31,7 +31,7 @@ describe('clipByGlobalNorm', () => {
     );
   });
 
-  it('returns a norm that is not finite and leaves the gradients', () => {
+  it('returns a non-finite norm and leaves the gradients unchanged', () => {
     const gradients = Float32Array.of(1, Infinity);
     expect(clipByGlobalNorm(gradients, 1)).toBe(Infinity);
     expect([...gradients]).toEqual([1, Infinity]);

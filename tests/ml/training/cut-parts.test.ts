@@ -9,11 +9,11 @@ import { classTarget } from '../../../src-enclave/ml/model/objectives/objective.
 const width = 256;
 const maxTokens = 512;
 
-describe('a part', () => {
+describe('a part of the hidden states', () => {
   it.each([
     ['of the shortest texts', 'int8', 1],
     ['of the longest texts', 'fp32', maxTokens],
-  ] as const)('%s, with all that is said of them, is no longer than the server takes', (_, format, tokens) => {
+  ] as const)('%s, including their metadata, is within the server’s size limit', (_, format, tokens) => {
     const text = { ids: Array.from({ length: tokens }, () => 49_151), typeIds: [], target: classTarget(0) };
     const texts = Array.from({ length: 100_000 / tokens }, () => text);
     const [from = 0, to = 0] = planParts(texts, width, format)[0] ?? [];

@@ -11,13 +11,13 @@ import { scoredRows } from '../../support/scored-rows.ts';
 const labels = ['no', 'yes'];
 
 describe('decide', () => {
-  it('is the softmax and the likeliest label without a decision', () => {
+  it('returns the softmax and the most likely label if no decision rule was fitted', () => {
     expect(decide([0, 2, 1], null)).toEqual({ probabilities: softmax([0, 2, 1]), label: 1 });
   });
 });
 
 describe('findingLabel', () => {
-  it('is the rare label, else the one that says yes', () => {
+  it('is the rare label, or else the affirmative one', () => {
     expect(findingLabel(['delirium', 'none'], [10, 90])).toBe(0);
     expect(findingLabel(['no', 'yes'], [5, 95])).toBe(0);
     expect(findingLabel(['no', 'yes'], [35, 65])).toBe(1);
@@ -28,7 +28,7 @@ describe('findingLabel', () => {
 
 describe('fitDecision', () => {
   it.each([1, 2, 3])(
-    'offers no higher threshold for 95 of 100 cases where that spares no false alarm (seed %i)',
+    'offers no higher threshold for 95 in 100 sensitivity if that avoids no false positive (seed %i)',
     (seed) => {
       const { logits, truth } = scoredRows({ cases: 40, others: 200, apart: 12, seed });
       const { points = [], fitted = 0 } = fitDecision(logits, truth, labels)?.finding ?? {};
@@ -58,7 +58,7 @@ describe('fitDecision', () => {
     expect(f1s.reduce((sum, f1) => sum + f1) / f1s.length).toBeGreaterThan(0.6);
   });
 
-  it('cuts near the middle of a gap, and is not made certain by it', () => {
+  it('puts the threshold near the middle of a gap between the classes, without becoming overconfident', () => {
     const truth = Array.from({ length: 40 }, (_, row) => Number(row < 4));
     const decision = fitDecision(
       truth.map((label) => [0, label === 1 ? -2 : -10]),
@@ -69,7 +69,7 @@ describe('fitDecision', () => {
     expect(decide([0, -2], decision).probabilities[1]).toBeCloseTo(5 / 6, 1);
   });
 
-  it('leaves the labels as they are where they are balanced, or more than two', () => {
+  it('leaves the predictions unchanged if the labels are balanced or there are more than two', () => {
     const { logits, truth } = scoredRows({ cases: 100, others: 100, apart: 1, seed: 3, logit: (x) => 9 * x - 2 });
     for (const [rows, names] of [
       [logits, labels],
@@ -81,7 +81,7 @@ describe('fitDecision', () => {
     }
   });
 
-  it('keeps thresholds that give on the held-out rows what they say', () => {
+  it('stores thresholds whose true and false positive counts match the held-out rows', () => {
     const { logits, truth } = scoredRows({ cases: 250, others: 750, apart: 1, seed: 4, logit: Math.round });
     const decision = decisionSchema.parse(fitDecision(logits, truth, labels));
     expect(decision.finding?.points.at(-1)?.found).toBe(250);
@@ -91,7 +91,7 @@ describe('fitDecision', () => {
     }
   });
 
-  it('fits nothing on one case, and raises no alarm where all rows look alike', () => {
+  it('fits nothing on one positive, and predicts the negative label if all rows have the same logits', () => {
     const one = scoredRows({ cases: 1, others: 50, apart: 3, seed: 5 });
     expect(fitDecision(one.logits, one.truth, labels)).toBeNull();
     const alike = scoredRows({ cases: 5, others: 50, apart: 0, seed: 5, logit: () => 3 });

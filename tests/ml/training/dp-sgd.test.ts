@@ -46,10 +46,10 @@ const alone = async (session: ModelSession, text: EncodedText, parameters: Float
   return (await session.step([text], 8, labels, parameters, dropout)).gradients.slice();
 };
 
-describe.each(settings)('gradients by person of $name', ({ model, adapter }) => {
+describe.each(settings)('per-person gradients of $name', ({ model, adapter }) => {
   const head = model === 'bert' ? meanHead() : languageModel;
 
-  it('are those that each text has alone, shortened to the limit; those of one person are added first', async () => {
+  it('are the mean of the gradients of a person’s texts, clipped to the norm limit', async () => {
     const session = tinySession(model, head, adapter);
     const texts = tinyTexts(head, 5);
     const parameters = someParameters(session.definition);
@@ -72,7 +72,7 @@ describe.each(settings)('gradients by person of $name', ({ model, adapter }) => 
   });
 });
 
-it('an adapter whose parts cannot be told apart by text is refused', async () => {
+it('refuses an adapter whose gradients cannot be separated by text', async () => {
   const session = tinySession('bert', meanHead(), { ...lora, usesDora: true });
   const texts = tinyTexts(meanHead(), 2);
   const step = session.stepByPerson(texts, [0, 1], unbounded, someParameters(session.definition));
@@ -85,7 +85,7 @@ describe.each([
 ] as const)('the clipped sum of %s', (_name, adapter) => {
   const sampling = { sampleRate: 1, clipNorm: 0.01, key };
 
-  it('changes by one clipping norm at most with one person more, whatever dropout the model has', async () => {
+  it('changes by at most one clipping norm when a person is added, whatever the model’s dropout', async () => {
     const session = tinySession('bert', meanHead(0.3), adapter, { modelDropout: 0.3 });
     const texts = tinyTexts(meanHead(), 20).map((text, row) => ({ ...text, person: `p${row % 10}` }));
     const parameters = someParameters(session.definition);
@@ -95,7 +95,7 @@ describe.each([
     expect(gradientNorm(all.map((value, at) => value - (fewer[at] ?? 0))) / 0.01).toBeCloseTo(1, 2);
   });
 
-  it('is the engine’s', async () => {
+  it('equals the sum that the engine computes', async () => {
     const session = tinySession('bert', meanHead(), adapter);
     const texts = tinyTexts(meanHead(), 6).map((text, row) => ({ ...text, person: `p${row >> 1}` }));
     const parameters = someParameters(session.definition);
@@ -112,7 +112,7 @@ describe('the clipped sum of a decoder’s head, which has no bias,', () => {
   const head = { kind: 'classification', pooling: 'last', classes: 3, module: 'score', dropout: 0 } as const;
   const sampling = { sampleRate: 1, clipNorm: 0.01, key };
 
-  it('is the engine’s', async () => {
+  it('equals the sum that the engine computes', async () => {
     const session = tinySession('llama_tied', head, { kind: 'head' });
     const [texts, parameters] = [tinyTexts(head, 3), someParameters(session.definition)];
     const { sum } = await new ClippedSums(texts, sampling).of(session, '1', parameters);
@@ -157,8 +157,8 @@ it.each([0, 1])(
   },
 );
 
-describe('a step that hides people', () => {
-  it('draws the same again for the same question, and other noise for another', async () => {
+describe('a DP-SGD step', () => {
+  it('draws the same noise for the same request, and different noise for another', async () => {
     const session = tinySession('bert', meanHead(), { kind: 'head' });
     const texts = tinyTexts(meanHead(), 12);
     const parameters = someParameters(session.definition);
@@ -175,7 +175,7 @@ describe('a step that hides people', () => {
     expect(largestDifference(moved, first)).toBeGreaterThan(0.001);
   });
 
-  it('has as much noise as was asked for, also when nobody takes part', async () => {
+  it('adds the requested amount of noise, also when nobody is sampled', async () => {
     const session = tinySession('bert', meanHead(), { kind: 'head' });
     const texts = tinyTexts(meanHead(), 10);
     const parameters = someParameters(session.definition);
@@ -188,7 +188,7 @@ describe('a step that hides people', () => {
     expect((deviation * 1e-8) / 6).toBeLessThan(1.2);
   });
 
-  it('is the trainer’s, which goes on from a snapshot to the same bits', async () => {
+  it('is used by the trainer, which resumes from a snapshot with the same bits', async () => {
     const session = tinySession('bert', meanHead(), { kind: 'head' });
     const texts = tinyTexts(meanHead(), 12);
     const options = {
@@ -224,6 +224,6 @@ describe('a step that hides people', () => {
   });
 });
 
-it('texts without a person are people by themselves', () => {
+it('treats each text without a person ID as a separate person', () => {
   expect(textsByPerson([{ person: 'a' }, {}, { person: 'a' }, {}])).toEqual([[0, 2], [1], [3]]);
 });

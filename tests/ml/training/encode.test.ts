@@ -105,7 +105,7 @@ describe('encodeExamples for a decoder', () => {
     expect(truncated).toBe(0);
   });
 
-  it('cuts a long answer to half of the tokens, and then does not say that it ended', () => {
+  it('truncates a long response to half of the tokens, and then omits the end marker', () => {
     const { texts, truncated } = ask('What is asthma?', words(60));
     const [text] = texts;
     expect((text?.ids.length ?? 0) - (text ? completionStart(text) : 0)).toBe(24);
@@ -130,7 +130,7 @@ describe('encodeExamples for a decoder', () => {
     expect(truncated).toBe(1);
   });
 
-  describe('that reads whole', () => {
+  describe('without fixed shares for question and response', () => {
     const whole = (question: string, answer: string | null, maxTokens: number) => {
       const config = { ...llama, maxPositions: 2048 };
       const reading = { ...generation, maxTokens, whole: true } as const;
@@ -141,24 +141,24 @@ describe('encodeExamples for a decoder', () => {
     };
     const [long, short] = [whole(words(101), words(19), 2048), whole(words(11), words(109), 2048)];
 
-    it('gives the question what the answer does not need, and the other way round', () => {
+    it('gives the question the tokens that the response does not need, and vice versa', () => {
       expect(long).toMatchObject({ question: 110, answer: 20, truncated: 0 });
       expect(whole(words(101), words(19), 130)).toEqual(long);
       expect(whole(words(11), words(109), 130)).toEqual(short);
     });
 
-    it('cuts no more than it must, and counts it', () => {
+    it('truncates no more than necessary, and counts the dropped tokens', () => {
       expect(whole(words(101), words(19), 100)).toEqual({ question: 80, answer: 20, unread: 30, truncated: 1 });
       expect(whole(words(101), words(109), 100)).toEqual({ question: 50, answer: 50, unread: 119, truncated: 1 });
     });
 
-    it('leaves an answer that is still to be written room among the positions', () => {
+    it('reserves positions for a response that is still to be generated', () => {
       expect(whole(words(101), null, 110)).toMatchObject({ question: 110, truncated: 0 });
       expect(whole(words(2000), null, 2048)).toMatchObject({ question: 2048 - 256, truncated: 1 });
     });
   });
 
-  it('asks in plain words, and ends as the model does, where there is no chat format', () => {
+  it('uses a plain prompt and the model’s end token if there is no chat format', () => {
     const plain = goldenTokenizer('tiny_llama3_style');
     const options = { ...generation, maxTokens: 200 };
     const { texts } = encodeExamples(

@@ -17,7 +17,7 @@ function fixedHead(logits: readonly number[]) {
 }
 
 describe('evaluateModel', () => {
-  it('measures a model that always says the same', async () => {
+  it('evaluates a model with a constant prediction', async () => {
     const { session, parameters } = fixedHead([2, 0, 0]);
     const texts = tinyTexts(meanHead(), 9);
     const { metrics, confusion } = await evaluateModel(session, texts, singleLabelEvaluator(labels), parameters, 4);
@@ -101,7 +101,7 @@ describe('evaluateModel', () => {
     }
   });
 
-  it('refuses to measure nothing', async () => {
+  it('refuses an empty set of texts', async () => {
     const { session, parameters } = fixedHead([0, 0, 0]);
     await expect(evaluateModel(session, [], singleLabelEvaluator(labels), parameters, 4)).rejects.toMatchObject({
       code: 'data-empty',

@@ -10,7 +10,7 @@ const labels = ['no', 'yes'];
 const near = (value: number): unknown => expect.closeTo(value, 9);
 const rows = { cases: 37, others: 263, apart: 1.5, seed: 7 };
 
-describe('the figures of a finding', () => {
+describe('the metrics of a finding', () => {
   // Of scikit-learn 1.9.1 on the same scores; the interval is SciPy's Wilson interval.
   it.each([
     ['that all differ', (x: number) => x - 1.5, [0.5419210896921929, 0.8393793032576303, 0.595, 0.236]],
@@ -47,7 +47,7 @@ describe('the figures of a finding', () => {
     expect(first.metrics.finding).toEqual(judgeLogits(logits, texts, labels, null).metrics.finding);
   });
 
-  it('say of each threshold that can be chosen what the model would give with it', () => {
+  it('give the true and false positives at each selectable threshold', () => {
     const heldOut = scoredRows({ ...rows, seed: 8 });
     const decision = fitDecision(heldOut.logits, heldOut.truth, labels);
     if (!decision?.finding) throw new TypeError('there are enough cases');
@@ -83,12 +83,12 @@ describe('two models on the same rows', () => {
     expect(besideShared(poor, good).besideShared?.paired).toEqual(paired);
   });
 
-  it('are seldom told apart where they are equally good', () => {
+  it('rarely differ significantly if they are equally good', () => {
     const pairs = Array.from({ length: 40 }, (_, seed) => pairedWith(answers(seed, 2), answers(100 + seed, 2).said));
     expect(pairs.filter(({ low, high }) => low > 0 || high < 0).length).toBeLessThanOrEqual(4);
   });
 
-  it('are not told apart by five rows', () => {
+  it('do not differ significantly on five rows', () => {
     const good = answers(1, 9);
     expect(
       pairedWith(
@@ -100,7 +100,7 @@ describe('two models on the same rows', () => {
 });
 
 describe('the baseline', () => {
-  it('finds a finding that one word gives away, and is ahead of a model that does not', async () => {
+  it('detects a finding that one word reveals, and beats a model that misses it', async () => {
     const { logits, texts } = scoredRows({ ...rows, apart: 0, logit: () => -1 });
     const test = texts.map((text, row) => ({
       ...text,

@@ -54,7 +54,7 @@ const decoders = goldenModels().filter(({ name }) =>
 );
 
 describe.each(decoders)('$name', ({ name }) => {
-  it('writes what transformers writes, in a batch with others', async () => {
+  it('generates the same tokens as transformers, in a batch with other prompts', async () => {
     const { definition, generator } = opened(name, { ...lora, targets: 'all-linear' });
     const io = goldenIo(name);
     const prompt = [...integerTensor(io, 'greedy_prompt').values];
@@ -81,7 +81,7 @@ describe('with trained virtual tokens', () => {
     ['gemma3', prefix],
     ['gemma3', { kind: 'prompt', virtualTokens: 3 }],
     ['qwen3', { kind: 'prompt', virtualTokens: 3 }],
-  ] as const)('%s goes on as if the whole text were read again (%j)', async (name, adapter) => {
+  ] as const)('%s generates the same tokens as when the whole text is recomputed (%j)', async (name, adapter) => {
     const { checkpoint, executor, definition, generator } = opened(name, adapter);
     const parameters = someParameters(definition);
     const prompt = [5, 19, 33];
@@ -108,7 +108,7 @@ describe('with trained virtual tokens', () => {
   });
 });
 
-it('int16 keeps keys and values between tokens, and takes no other batch’s for them', async () => {
+it('int16 caches keys and values between tokens, and does not mix up the caches of two batches', async () => {
   const logitsOf = async (isInt16: boolean): Promise<Float32Array> => {
     const { definition, generator } = opened('gemma3', prefix, isInt16);
     const open = (...prompts: readonly number[][]) =>
@@ -122,7 +122,7 @@ it('int16 keeps keys and values between tokens, and takes no other batch’s for
   expect(relativeDistance(await logitsOf(true), await logitsOf(false))).toBeLessThan(1e-3);
 });
 
-it('prompts that are read in parts go on together as each does alone', async () => {
+it('prompts that are prefilled in parts generate the same tokens together as alone', async () => {
   const { definition, generator } = opened('llama_gqa_untied', lora);
   const parameters = someParameters(definition);
   const prompts = Array.from({ length: 67 }, (_, row) => [3 + (row % 29), 4 + (row % 7)].slice(row % 2));
@@ -138,14 +138,14 @@ describe('chooseToken', () => {
     return new Set(Array.from({ length: 300 }, () => chooseToken(logits, sampling, draws)));
   };
 
-  it('takes the likeliest at temperature 0, and draws from the likeliest few otherwise', () => {
+  it('picks the most likely token at temperature 0, and samples from the top few otherwise', () => {
     expect(drawn(greedy)).toEqual(new Set([1]));
     expect(drawn({ temperature: 1, topP: 1 })).toEqual(new Set([0, 1, 2]));
     expect(drawn({ temperature: 1, topP: 0.8 })).toEqual(new Set([1, 2]));
     expect(drawn({ temperature: 1, topP: 0.01 })).toEqual(new Set([1]));
   });
 
-  it('draws as often as the probabilities say', () => {
+  it('samples tokens in proportion to their probabilities', () => {
     const draws = createRandom(8, 'draws');
     const count = 4000;
     const hits = Array.from({ length: count }, () => chooseToken(logits, { temperature: 2, topP: 1 }, draws));

@@ -36,7 +36,7 @@ function decisionOf(outputs: Outputs, countsOf: (label: number) => Int32Array) {
 const labelSets = (classes: number): Outputs => ({ classes, isMultiLabel: true, positive: null });
 const binary = (positive: number): Outputs => ({ classes: 2, isMultiLabel: false, positive });
 
-it.each([labelSets(1), binary(0), binary(1)])('gives the bits that the rows would give: %o', (outputs) => {
+it.each([labelSets(1), binary(0), binary(1)])('gives the same bits as calibrating on the rows: %o', (outputs) => {
   const { positive } = outputs;
   const rows = histogramOf(overconfident(7)).flatMap((bin) => Array.from({ length: bin.rows }, () => bin));
   const texts = rows.map(({ isCase }): Targeted => ({

@@ -28,6 +28,6 @@ it('gives each label the sentence with its highest logit, whatever that says of 
 it.each([
   ['stands out more', [2.2, 0, 0, 1, 2, 0], 'There is a clot.'],
   ['stands out less', [5, 0, 0, 1, 0, 0], undefined],
-])('finds the rival’s sentence only if it stands out: it %s', async (_, logits, expected) => {
+])('finds the competing label’s sentence only if it stands out: it %s', async (_, logits, expected) => {
   expect(rivalPassage(await sentenceReader(), texts, Float32Array.from(logits), 0, 1)).toBe(expected);
 });

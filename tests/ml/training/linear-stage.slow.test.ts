@@ -85,7 +85,7 @@ describe.each([shapes.binary, shapes['multi-label']])(
       }));
     };
 
-    it('teach their letterheads only without intercepts', async () => {
+    it('cause the model to learn their letterheads only without intercepts', async () => {
       const letterheadLogit = async (hasIntercepts: boolean): Promise<number> => {
         const own = { ...shape, hasIntercepts };
         const sites = [rowsAt('general', 10), rowsAt('surgery', 20), rowsAt('referral', 120)].map((rows) =>
@@ -247,7 +247,7 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
     expect(await site.run(chooseModel(task, better, withGain(1)))).toBe(better);
   });
 
-  it('ends a study with the model that one choice would give, unless an earlier round was clearly better', async () => {
+  it('selects the last round’s model at the end of a study, unless an earlier round was clearly better', async () => {
     const site = siteOf(shape, linearRows(shape, 160, 0, 0.3), linearRows(shape, 120, 1000, 0.3));
     const [task, stage] = [linearTask(shape), await site.run(stageOf(shape))];
     const withGain = (gain: number) => new Map([...stage.start, ...[...initialAdapter(shape, gain)].slice(0, 1)]);
@@ -307,7 +307,7 @@ describe('a fine-tuned adapter', () => {
     },
   );
 
-  it('is tried although words solve the task, and replaces them if it solves the task alone', async () => {
+  it('is tried although the word head solves the task, and replaces it if it solves the task alone', async () => {
     const { stage, isTried, model } = await chosen(12, 60, 1);
     expect(metricsOf(shapes.binary, stage, 1).accuracy).toBe(1);
     expect([isTried, model.words]).toEqual([true, null]);
@@ -330,7 +330,7 @@ it('calls a task unsolved if the linear model leaves most of the loss, and there
   expect([await isUnsolved(240, 0), await isUnsolved(240, 1), await isUnsolved(100, 0)]).toEqual([true, false, false]);
 });
 
-it('finds the same vocabulary under every disguise, also if there are more terms than it may hold', async () => {
+it('finds the same vocabulary with any permutation key, also if there are more terms than it may hold', async () => {
   const random = createRandom(1, 'terms');
   const wordOf = () => `w${Math.floor(20_000 * random.uniform() ** 3)}x`;
   const train = Array.from({ length: 100 }, (_, row) => ({
@@ -417,7 +417,7 @@ it('refuses a published model whose word head or decision is damaged', async () 
   }
 });
 
-it('deals a rare label evenly into the folds of `train --folds`, and a person into one', () => {
+it('spreads a rare label evenly over the folds of `train --folds`, and keeps each person in one fold', () => {
   const texts = Array.from({ length: 100 }, (_, row) => ({
     target: classTarget(row % 10 === 0 ? 1 : 0),
     person: `p${row >> 1}`,

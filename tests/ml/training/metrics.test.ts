@@ -45,7 +45,7 @@ describe('countConfusion', () => {
   });
 });
 
-describe('figures of a confusion', () => {
+describe('metrics of a confusion matrix', () => {
   it('are 1 for perfect predictions and 0 where undefined', () => {
     const perfect = countConfusion([0, 1, 2], [0, 1, 2], 3);
     expect([accuracy(perfect), macroF1(perfect), matthewsCorrelation(perfect)]).toEqual([1, 1, 1]);
@@ -66,7 +66,7 @@ describe('figures of a confusion', () => {
 });
 
 describe('classificationMetrics', () => {
-  it('keeps every figure in its range and does not depend on the order of rows', () => {
+  it('keeps every metric in its range and does not depend on the order of rows', () => {
     fc.assert(
       fc.property(rowsArbitrary, (rows) => {
         const measure = (list: typeof rows) =>
@@ -88,7 +88,7 @@ describe('classificationMetrics', () => {
     );
   });
 
-  it('refuses no rows, and rows that do not fit', () => {
+  it('refuses empty input and mismatched rows', () => {
     expect(() => classificationMetrics([], [], 2)).toThrow(RangeError);
     expect(() => classificationMetrics([[0.5, 0.5]], [0, 1], 2)).toThrow(RangeError);
     expect(() => classificationMetrics([[0.5, 0.5]], [0], 3)).toThrow(RangeError);

@@ -80,7 +80,7 @@ describe('ModelSession', () => {
     expect(await gradients(2)).not.toEqual(await gradients(1));
   });
 
-  it('says the same with a projected prefix as with the table that is saved of it', async () => {
+  it('predicts the same with a projected prefix as with its saved table', async () => {
     const session = tinySession('bert', meanHead(), { kind: 'prefix', virtualTokens: 4, projectionSize: 8 });
     const { definition } = session;
     const parameters = someParameters(definition);

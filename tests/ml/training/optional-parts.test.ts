@@ -38,7 +38,7 @@ describe('a description', () => {
   }
   const shareOfFirst = (weights: Float32Array): number => (weights[0] ?? 0) / Math.hypot(...weights);
 
-  it('points the head at the finding', async () => {
+  it('steers the head’s weights towards the finding', async () => {
     expect(shareOfFirst(await fittedWeights(1, []))).toBeLessThan(0.85);
     expect(shareOfFirst(await fittedWeights(1, ['yes']))).toBeGreaterThan(0.9);
   });

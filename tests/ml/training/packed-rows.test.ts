@@ -25,7 +25,7 @@ const cases = [
 ] as const satisfies readonly { readonly model: TinyModel; readonly [key: string]: unknown }[];
 
 describe.each(cases)('a step of $name', ({ model, head, adapter }) => {
-  it('is the same without padding', async () => {
+  it('gives the same results with packed rows as with padding', async () => {
     const { definition } = tinySession(model, head, adapter, { modelDropout: 0.1 });
     const texts = tinyTexts(head, 12);
     const shape = { batchSize: 12, virtualTokens: definition.virtualTokens, padTokenId: 0, head };
@@ -47,7 +47,7 @@ describe.each(cases)('a step of $name', ({ model, head, adapter }) => {
     checkpoint.close();
   });
 
-  it('has no linear over the whole grid', () => {
+  it('runs no linear layer over the padded batch', () => {
     const { definition } = tinySession(model, head, adapter);
     const { graph, gradients } = definition.program({ batch: 12, tokens: 20, labelled: 12, packed: 64 }, 'train');
     const linears = reachableNodes(graph, gradients).filter(({ operation }) => operation.kind === 'frozenLinear');

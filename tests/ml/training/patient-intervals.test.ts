@@ -87,7 +87,7 @@ it('tells apart subgroups with the same accuracy', () => {
   ]);
 });
 
-it('publishes no subgroup with few positives, nor one from which their number follows', () => {
+it('publishes no subgroup with few positives, nor one from which their number can be derived', () => {
   const { metrics } = judgeScores([
     ...subgroup('a', 20, 20),
     ...subgroup('b', 10, 10, 100),
@@ -98,7 +98,7 @@ it('publishes no subgroup with few positives, nor one from which their number fo
   expect(shown?.model.groups).toMatchObject([{ group: 'a' }]);
 });
 
-it('finds no gain for a virtual hospital whose constant answer suits all its patients', () => {
+it('finds no gain for a virtual hospital where a constant prediction is right for every patient', () => {
   const rows = subgroup('all', 100, 100).map((row) => ({ ...row, other: -1 }));
   const hospitals = [{ labelCounts: [200, 0] }, { labelCounts: [100, 100] }];
   expect(

@@ -12,7 +12,7 @@ import {
 } from '../../support/golden-models.ts';
 
 it.each(['llama_tied', 'llama_gqa_untied', 'llama_rope3'])(
-  'a prefix made of a text does what the text does before another: %s',
+  'a prefix initialised from a text has the same effect as prepending that text: %s',
   async (model) => {
     const checkpoint = openGolden(model);
     const executor = makeExecutor('onnx', checkpoint);

@@ -15,11 +15,11 @@ const stepsOf = (rows: number, { batch, epochs }: { batch: number; epochs: numbe
   epochs * Math.ceil(rows / batch);
 
 describe('the recipe', () => {
-  it('is that of the options where there are plenty of rows', () => {
+  it('uses the options unchanged if there are plenty of rows', () => {
     expect(recipe(5000)).toEqual({ batch: 16, epochs: 3, learningRate: 2e-3, headLearningRate: 5e-3 });
   });
 
-  it('gives few rows smaller batches first, then more passes, and lower rates with smaller batches', () => {
+  it('gives a small dataset smaller batches first, then more passes, and lowers the rates with the batch size', () => {
     const few = recipe(400);
     expect(few).toMatchObject({ batch: 8, epochs: 8 });
     expect(few.learningRate).toBeCloseTo(2e-3 * Math.SQRT1_2);
@@ -37,7 +37,7 @@ describe('the recipe', () => {
     expect(most).toBeLessThan(800);
   });
 
-  it('leaves what a person chose', () => {
+  it('keeps the values that the user chose', () => {
     expect(recipe(100, { batch: 16, epochs: 3 })).toEqual({
       batch: 16,
       epochs: 3,
@@ -48,7 +48,7 @@ describe('the recipe', () => {
     expect(recipe(100, { batch: 4 })).toMatchObject({ batch: 4, learningRate: 2e-3 });
   });
 
-  it('does not read long answers over and over', () => {
+  it('limits the epochs of text generation on few rows', () => {
     const answers = { data: 'rows.csv', task: 'generation', text: 'question', answer: 'answer' };
     expect(recipe(240, answers)).toMatchObject({ batch: 8, epochs: 3 });
     expect(recipe(90, answers)).toMatchObject({ batch: 4, epochs: 3 });

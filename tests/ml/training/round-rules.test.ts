@@ -47,7 +47,7 @@ const distance = (values: Float32Array): number =>
   Math.sqrt(values.reduce((sum, value, index) => sum + (value - (initial[index] ?? 0)) ** 2, 0));
 
 describe('rules of a round', () => {
-  it('hold one factor of LoRA to the bit, and train the other', async () => {
+  it('freeze one LoRA factor bit for bit, and train the other', async () => {
     const [before, after] = [initial, await trained({ isHeld: (name) => isFrozenInRound(name, 'b', 1) })].map((flat) =>
       splitParameters(layout, flat),
     );
@@ -57,7 +57,7 @@ describe('rules of a round', () => {
     }
   });
 
-  it('hold values near the shared ones, the stronger the nearer', async () => {
+  it('keep the parameters closer to the shared ones the stronger the proximal term is', async () => {
     const free = distance(await trained());
     const near = distance(await trained({ proximal: { start: initial, strength: 10 } }));
     const nearer = distance(await trained({ proximal: { start: initial, strength: 1000 } }));
@@ -65,7 +65,7 @@ describe('rules of a round', () => {
     expect(nearer).toBeLessThan(near);
   });
 
-  it('change nothing when every label is as common here as everywhere', async () => {
+  it('change nothing if the local label frequencies equal the global ones', async () => {
     const offsets = labelOffsets(
       Array.from({ length: classes }, () => 5),
       null,

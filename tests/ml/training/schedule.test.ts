@@ -34,7 +34,7 @@ describe('linearSchedule', () => {
     );
   });
 
-  it('refuses what is no step, fraction or count', () => {
+  it('refuses an invalid step, fraction or count', () => {
     expect(() => scheduleFactor({ kind: 'constant' }, -1)).toThrow(RangeError);
     expect(() => linearSchedule(0, 0)).toThrow(RangeError);
     expect(() => linearSchedule(5, 1.5)).toThrow(RangeError);

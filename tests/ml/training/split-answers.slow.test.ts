@@ -46,7 +46,7 @@ function opened(model: string, head: HeadConfig) {
 it.each([
   ['bert', meanHead()],
   ['llama_tied', languageModel],
-] as const)('%s in two halves predicts the same', async (model, head) => {
+] as const)('%s predicts the same when split in two', async (model, head) => {
   const { whole, front, parameters } = opened(model, head);
   const texts = tinyTexts(head, 5);
   const expected = await whole.predict(texts, 8, parameters);
@@ -71,7 +71,7 @@ async function written(model: AnsweringModel, parameters: Float32Array, stops: r
   return steps;
 }
 
-it.each(['gpt2', 'qwen3', 'llama_gqa_untied'])('%s in two halves writes the same', async (model) => {
+it.each(['gpt2', 'qwen3', 'llama_gqa_untied'])('%s generates the same tokens when split in two', async (model) => {
   const { whole, front, parameters } = opened(model, languageModel);
   const expected = await written(whole, parameters, []);
   expect(expected).toHaveLength(9);
@@ -80,7 +80,7 @@ it.each(['gpt2', 'qwen3', 'llama_gqa_untied'])('%s in two halves writes the same
   expect(await written(front, parameters, [stop])).toEqual(await written(whole, parameters, [stop]));
 });
 
-it('writes for several hospitals side by side what each gets alone', async () => {
+it('generates for several hospitals concurrently what each would get alone', async () => {
   const { front, frontOf, parameters } = opened('gpt2', languageModel);
   const alone = await written(front, parameters, []);
   const order: string[] = [];
@@ -100,7 +100,7 @@ it('writes for several hospitals side by side what each gets alone', async () =>
   expect(order.indexOf('birch')).toBeLessThan(order.lastIndexOf('cedar'));
 });
 
-it('refuses hidden states of another size than the question says', async () => {
+it('refuses hidden states whose size does not match the request', async () => {
   const { back } = opened('bert', meanHead());
   const tensors = new Map([['hidden', { shape: [4], values: new Float32Array(4) }]]);
   const question: SplitQuestion = { kind: 'predict', texts: [{ tokens: 3, label: 0, answer: [] }] };
@@ -110,7 +110,7 @@ it('refuses hidden states of another size than the question says', async () => {
   await expect(back.answer('ash', { kind: 'go-on' }, tensors)).rejects.toMatchObject({ code: 'message-unexpected' });
 });
 
-it('takes no question that would fill its memory, and no more tokens than an answer has', async () => {
+it('refuses a request that would exhaust its memory, and tokens beyond the response limit', async () => {
   const { back, whole } = opened('gpt2', languageModel);
   const { maxPositions, hiddenSize } = whole.definition.config;
   const hidden = (rows: number) =>

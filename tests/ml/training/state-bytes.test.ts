@@ -13,7 +13,7 @@ const random = createRandom(1, 'states');
 const states = Float32Array.from({ length: 8 * width }, () => 3 * random.normal());
 
 describe('half precision', () => {
-  it('gives back every number that it can hold', () => {
+  it('round-trips every representable number', () => {
     const halves = Uint16Array.from({ length: 65_536 }, (_, half) => half).filter((half) => (half & 0x7c00) !== 0x7c00);
     const narrowed = new Uint16Array(halves.length);
     const wide = Float32Array.from(halves, (half) => FLOAT32_OF_FLOAT16[half] ?? 0);
@@ -36,7 +36,7 @@ describe('hidden states', () => {
     { format: 'fp32', error: 0 },
     { format: 'fp16', error: 2 ** -11 },
     { format: 'int8', error: 1 / 254 },
-  ] as const)('survive $format within its precision', ({ format, error }) => {
+  ] as const)('round-trip through $format within its precision', ({ format, error }) => {
     const bytes = encodeStates(states, width, format);
     expect(bytes).toHaveLength(8 * bytesPerToken(format, width));
     // As it comes from a socket: in the middle of a larger buffer, at an odd place.
@@ -55,7 +55,7 @@ describe('hidden states', () => {
     expect(() => decodeStates(bytes.subarray(1), width, 'int8')).toThrow(RangeError);
   });
 
-  it('get noise of the share that was asked for, another one each time', () => {
+  it('get fresh noise each time, at the requested relative scale', () => {
     const rows = new Float32Array(400 * width).map((_, index) => (index % 2 === 0 ? 5 : -5));
     const [one, two] = [rows.slice(), rows.slice()];
     for (const noisy of [one, two]) addNoise(noisy, width, 0.2);

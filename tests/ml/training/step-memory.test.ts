@@ -21,7 +21,7 @@ const smolLm2 = { layers: 30, heads: 9, hiddenSize: 576, intermediateSize: 1536,
 const textOf = (tokens: number, start: number) =>
   ({ ids: new Uint16Array(tokens), typeIds: [], target: { kind: 'completion', start } }) as const;
 
-it('holds a long letter by itself, and short texts in whole batches', () => {
+it('fits one long letter in a step, or a whole batch of short texts', () => {
   const config = { ...tinySession('llama_tied', languageModel).definition.config, ...smolLm2 };
   expect(tokensWithin(config, maxStepBytes)).toBe(3456);
   expect(tokensWithin(config, 1e9)).toBe(1920);
@@ -40,7 +40,7 @@ it('holds a long letter by itself, and short texts in whole batches', () => {
   ).toEqual([240, 100, 26]);
 });
 
-it('comes to the gradients of the whole batch in parts', async () => {
+it('accumulates the gradients of the whole batch from its parts', async () => {
   const session = tinySession('llama_tied', languageModel);
   const texts = tinyTexts(languageModel, 5);
   const parameters = someParameters(session.definition);
@@ -53,7 +53,7 @@ it('comes to the gradients of the whole batch in parts', async () => {
   for (const [index, value] of whole.gradients.entries()) expect(parts.gradients[index]).toBeCloseTo(value, 4);
 });
 
-it('learns of a long plain text what it learns of its windows', async () => {
+it('trains on a long plain text as on its separate windows', async () => {
   const session = tinySession('llama_tied', languageModel);
   const parameters = someParameters(session.definition);
   const windows = tinyTexts(languageModel, 3).map((text) => ({
@@ -73,7 +73,7 @@ it('learns of a long plain text what it learns of its windows', async () => {
   for (const [index, value] of atOnce.entries()) expect(gradients[index]).toBeCloseTo(value, 6);
 });
 
-it('refuses what the memory cannot hold, with what would fit', () => {
+it('refuses a run that does not fit in memory, and suggests what would fit', () => {
   const { definition } = tinySession('llama_tied', languageModel);
   const checkpoint = openGolden('llama_tied');
   checkpoint.close();
@@ -163,7 +163,7 @@ it('counts only what each party of the paper’s methods holds, and names the ra
   expect(shielded()).toThrow(/needs at least [67]\.\d GB/);
 });
 
-it('counts the rows against the heap and the temporary folder', async () => {
+it('checks that the rows fit in the heap and the temporary folder', async () => {
   const space = (rows: number, free: number) =>
     expectRowSpace(
       { rows, tokens: 500 * rows, windows: 20 * rows },
@@ -176,7 +176,7 @@ it('counts the rows against the heap and the temporary folder', async () => {
   await expect(space(5e6, 1e12)).rejects.toThrow(/has 5,000,000 rows, .* Use fewer rows/);
 });
 
-it('says the hours of a long training only', async () => {
+it('estimates the duration only for a long training run', async () => {
   const { definition } = tinySession('llama_tied', languageModel);
   const model = { head: languageModel, config: { ...definition.config, ...smolLm2, keyValueHeads: 3, headDim: 64 } };
   const computer = { storeRoot: '', threads: 1, engine: 'onnx', arithmetic: 'int16' } as const;

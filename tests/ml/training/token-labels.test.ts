@@ -52,7 +52,7 @@ function labellingModel(folder: string, bias: readonly number[]): string {
   return path;
 }
 
-it('labels every word of a text at its place, however long the text is', async () => {
+it('labels every word with its offsets, however long the text is', async () => {
   const folder = temporaryFolder();
   const detectors = wordDetectors({ cores: 1, dataRoot: folder, storeRoot: join(folder, 'store') });
   const detector = await detectors.open(labellingModel(folder, [0, 1, 0]));
@@ -73,7 +73,7 @@ it('refuses a model that labels no words', async () => {
   expect(await detectors.list()).toEqual([]);
 });
 
-it('adds what the model found, without diseases, drugs and ordinary words', () => {
+it('adds the names and places that the model found, except diseases, drugs and ordinary words', () => {
   const text = 'Zorblat saw her. Parkinson and Ibuprofen were discussed in Qwertzheim.';
   const labelled = [...text.matchAll(/\p{Lu}\p{L}+/gu)].map(({ 0: word, index }) => ({
     start: index,

@@ -75,7 +75,7 @@ async function train(trainer: Trainer): Promise<{ snapshots: TrainerSnapshot[]; 
 }
 
 describe.each(settings)('Trainer of $name', (setting) => {
-  it('goes on from a snapshot at any step as if it had never stopped, bit for bit', async () => {
+  it('resumes from a snapshot at any step as if it had never stopped, bit for bit', async () => {
     const { session, texts, initial } = set(setting);
     const undisturbed = await train(new Trainer(session, texts, options, { initial }));
     expect(undisturbed.losses).toHaveLength(6);
@@ -203,7 +203,7 @@ describe('Trainer', () => {
     expect(copied(trainer.snapshot())).toEqual(before);
   });
 
-  it('ends as cancelled in the middle of a step, and can go on from before it', async () => {
+  it('ends as cancelled in the middle of a step, and can resume from before it', async () => {
     const { session, texts, initial } = set(setting);
     const undisturbed = await train(new Trainer(session, texts, options, { initial }));
     const controller = new AbortController();
@@ -218,7 +218,7 @@ describe('Trainer', () => {
     expect(copied(trainer.snapshot())).toEqual(undisturbed.snapshots.at(-1));
   });
 
-  it('stops when the loss is no longer a number, before anything is changed', async () => {
+  it('stops on a NaN loss before anything is changed', async () => {
     const { session, texts, initial } = set(setting);
     initial[0] = Number.NaN;
     const trainer = new Trainer(session, texts, options, { initial });
@@ -227,7 +227,7 @@ describe('Trainer', () => {
     expect(trainer.parameters).toEqual(initial);
   });
 
-  it('refuses to train on nothing', () => {
+  it('refuses an empty training set', () => {
     const { session, initial } = set(setting);
     expect(() => new Trainer(session, [], options, { initial })).toThrow(
       expect.objectContaining({ code: 'data-empty' }),

@@ -41,7 +41,7 @@ function opened(kept = 0) {
   return { session: openSession(definition, executor, kept, [texts]), parameters: someParameters(definition) };
 }
 
-it('gives a text the log-mean-exp of what its windows get by themselves', async () => {
+it('gives a text the log-mean-exp of its windows’ separate logits', async () => {
   const { session, parameters } = opened();
   const text = expectDefined(texts[1], 'text');
   const { logits: alone } = await session.predict(windowsOf(text), 8, parameters);
@@ -53,7 +53,7 @@ it('gives a text the log-mean-exp of what its windows get by themselves', async 
   }
 });
 
-it.each([0, 1])('has the gradient of the pooled loss, with %i layers kept', async (kept) => {
+it.each([0, 1])('has the gradient of the pooled loss, with %i frozen layers', async (kept) => {
   const { session, parameters } = opened(kept);
   const lossAt = async (values: Float32Array): Promise<number> =>
     (await session.predict(texts, 4, values)).rowLosses.reduce((sum, loss) => sum + loss, 0) / texts.length;
@@ -80,7 +80,7 @@ it('clips all windows of all texts of a person as one', async () => {
   expect(gradientNorm(both.map((value, at) => value - (other[at] ?? 0)))).toBeCloseTo(0.01, 5);
 });
 
-it('are taken by a server only where the terms have windows, and none is too long', () => {
+it('a server accepts windows only if the terms allow them and none is too long', () => {
   const { definition } = opened().session;
   const about = texts.slice(0, 2).map(withoutWords);
   const isTaken = (window?: number): boolean => areWithin(about, cutLimits(definition, { maxTokens: 9000, window }));

@@ -24,7 +24,7 @@ function encode(first: string, second: string | null, reading: EncodeOptions) {
 }
 
 describe('passages', () => {
-  it('hold every token once, in order, and lie side by side in the text', () => {
+  it('contain every token once, in order, and are adjacent in the text', () => {
     const part = fc.constantFrom(
       'pain',
       'no fever',
@@ -49,7 +49,7 @@ describe('passages', () => {
     );
   });
 
-  it('end with a sentence, though lines are broken within it', () => {
+  it('end at a sentence boundary, even if the sentence contains line breaks', () => {
     const text = 'There was no\nevidence of fever. She has no\nhistory of falls. Review in 3.5 weeks.';
     expect(passagesOf(text, tokenize, 9).map(({ start, end }) => text.slice(start, end).trim())).toEqual([
       'There was no\nevidence of fever.',
@@ -60,12 +60,12 @@ describe('passages', () => {
 });
 
 describe('a text that is read whole', () => {
-  it('is one sequence where it fits, as it always was', () => {
+  it('is a single sequence if it fits', () => {
     const text = encode('No chest pain. No fever.', null, whole);
     expect(text).toEqual(encode('No chest pain. No fever.', null, { task: 'classification', maxTokens: 128 }));
   });
 
-  it('has all its tokens in windows of 64 where it does not, each between the special tokens', () => {
+  it('is split into windows of 64 if it does not fit, each with the special tokens', () => {
     const text = encode(letter, null, whole);
     const windows = windowsOf(text).map(({ ids }) => [...ids]);
     const { ids: specials } = tokenizer.encode('', { addSpecialTokens: true });
@@ -89,7 +89,7 @@ describe('a text that is read whole', () => {
     expect(ofType(1 - type).flat()).toEqual(tokenize(letter));
   });
 
-  it('is refused past the limit, by its row and without a word of it', () => {
+  it('is refused above the limit, with its row number and none of its text', () => {
     expect(() => encode(letter, null, { ...whole, maxTokens: 150 })).toThrow(
       /^The text in row 7 exceeds the limit of 150 tokens\. .*--max-tokens/,
     );
@@ -99,7 +99,7 @@ describe('a text that is read whole', () => {
 it.each([
   [{ maxTokens: 64 }, 1],
   [{ maxTokens: 140, window: 128 }, 2],
-])('a limit of %o cuts, and counts what it leaves', (reading, windows) => {
+])('a limit of %o truncates the text, and counts the dropped tokens', (reading, windows) => {
   const text = encode(letter, null, { task: 'classification', ...reading });
   expect(windowsOf(text)).toHaveLength(windows);
   expect(text.ids.length - 2 * windows + (text.unread ?? 0)).toBe(tokenize(letter).length);

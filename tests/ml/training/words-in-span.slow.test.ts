@@ -64,7 +64,7 @@ async function attack(
 const awayFromCoin = ({ right, error }: FoundWords): number => Math.abs(right - 0.5) / Math.max(error, 0.01);
 
 describe('the words of four texts', () => {
-  it('stand in an adapter that trains the table of words', async () => {
+  it('are revealed by an adapter that trains the word embeddings', async () => {
     const session = tinySession('bert', meanHead(), { ...lora, targets: ['word_embeddings'] });
     const { definition } = session;
     const texts = groups[0] ?? [];
@@ -86,14 +86,14 @@ describe('the words of four texts', () => {
     expect(trainsEmbeddings({ adapter: 'lora', targets: ['q', 'embeddings'] })).toBe(true);
   });
 
-  it('all come back from a gradient whose rank is that of the texts, and some from one of a low rank', async () => {
+  it('are all recovered from a gradient with the rank of the texts, and partly from a low-rank one', async () => {
     const plain = (): View => async (_, gradient) => gradient;
     expect(await attack(24, plain)).toMatchObject({ found: 1, right: 1 });
     const { right, error } = await attack(2, plain);
     expect(right - 4 * error).toBeGreaterThan(0.5);
   });
 
-  it('do not come back from what a server sees under secure aggregation', async () => {
+  it('cannot be recovered from what a server sees under secure aggregation', async () => {
     const rounding = { hospitals: 3, mostRows: minRowsPerHospital };
     /** What the server reads where each part is one step along the gradient; masks hide it, or are left out. */
     const sumPart =
@@ -113,7 +113,7 @@ describe('the words of four texts', () => {
     expect(awayFromCoin(await attack(24, sumPart(true)))).toBeLessThan(4);
   });
 
-  it('do not come back from a masked step, but from its sum', async () => {
+  it('cannot be recovered from one secure aggregation message of a step, but can from the sum', async () => {
     const seen = (what: 'message' | 'sum') => (): View => async (_, gradient) => {
       const nothing = new Float32Array(gradient.length);
       return stepViews([gradient, nothing, nothing])[what];
@@ -123,7 +123,7 @@ describe('the words of four texts', () => {
     expect((await attack(24, seen('message'))).right).toBeLessThan(0.65);
   });
 
-  it('do not come back from gradients with the noise of ε 8', async () => {
+  it('cannot be recovered from gradients with differential privacy at ε = 8', async () => {
     const noisy =
       (session: ModelSession, parameters: Float32Array): View =>
       async (texts, _, place) => {

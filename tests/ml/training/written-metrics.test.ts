@@ -6,7 +6,7 @@ import { jsonScores } from '../../../src-enclave/ml/training/evaluation/json-fie
 import { rougeN } from '../../../src-enclave/ml/training/evaluation/text-metrics.ts';
 import { writtenMetrics } from '../../../src-enclave/ml/training/evaluation/generation-metrics.ts';
 
-it('scores JSON field by field, and names no key that few answers have', () => {
+it('scores JSON field by field, and reports no key that few references have', () => {
   const wanted = JSON.stringify({ drugs: ['a', 'b'], dose: { mg: 5 } });
   expect(
     jsonScores([
@@ -31,7 +31,7 @@ it('counts words of every script in ROUGE', () => {
   expect(rougeN('Übelkeit', 'belkeit', 1).f1).toBe(0);
 });
 
-it('leads with the answers, not with the perplexity', () => {
+it('puts the quality of the responses in the headline, not the perplexity', () => {
   const row = { input: 'Gout since 3 days.', wanted: 'Gout for 3 days' };
   const written = writtenMetrics([{ ...row, written: 'Gout for 4 days' }], [{ ...row, written: 'Hello' }]);
   const test = { examples: 1, loss: 1, perplexity: 3, besideUntrained: { trained: 3, untrained: 9 }, ...written };
@@ -42,7 +42,7 @@ it('leads with the answers, not with the perplexity', () => {
   expect(added).toMatch(/^1 of 1 responses contain .*: numbers 1 \(0 before training; 0 of the reference/);
 });
 
-describe('beside the responses that need no model', () => {
+describe('compared with baselines that need no model', () => {
   const rows = ['gout', 'asthma', 'eczema', 'none', 'none', 'none'].map((wanted) => ({
     input: `has ${wanted} today`,
     wanted,

@@ -35,7 +35,7 @@ async function falseAccelerator(onBytes: (socket: Socket) => void, greeting = he
 }
 
 describe('an accelerator process', () => {
-  it('multiplies for everyone who connects, and its end is told', async () => {
+  it('multiplies for every client, and requests fail after it has stopped', async () => {
     const host = await startAccelerators(1, 1);
     ends.push(host.stop);
     const [address = ''] = host.addresses;
@@ -51,7 +51,7 @@ describe('an accelerator process', () => {
     await expect(accelerators[0]?.load(5, matrix)).rejects.toMatchObject({ code: 'accelerator-failed' });
   });
 
-  it('takes no memory for what is no request', async () => {
+  it('refuses an invalid request without waiting for its 2 GB body', async () => {
     const address = join(temporaryFolder(), 'socket');
     const server = await listenAsAccelerator(address, 1);
     ends.push(() => server.close());
@@ -63,14 +63,14 @@ describe('an accelerator process', () => {
     expect(Buffer.concat(arrived).toString('latin1')).toMatch(/not valid in this protocol\.$/);
   });
 
-  it('that is not there is told by the first request', async () => {
+  it('that does not exist makes the first request fail', async () => {
     const accelerator = new Accelerator(join(temporaryFolder(), 'nobody'));
     await expect(accelerator.load(0, matrix)).rejects.toMatchObject({ code: 'accelerator-failed' });
   });
 });
 
-describe('a false accelerator', () => {
-  it('that answers before it has read the question is not believed to be done with it', async () => {
+describe('a misbehaving accelerator', () => {
+  it('that responds before reading the whole request does not complete the call early', async () => {
     const question = new Uint8Array(1 << 23);
     const answer = new Uint8Array(64);
     let socket: Socket | null = null;
@@ -97,7 +97,7 @@ describe('a false accelerator', () => {
     ['refuses', hello, frame('refused', Buffer.from('no'))],
     ['speaks another protocol', frame('hello', Buffer.from('{"protocol":2}')), Buffer.alloc(0)],
   ];
-  it.each(cases)('that %s is not listened to any more', async (_name, greeting, answer) => {
+  it.each(cases)('that %s is refused from then on', async (_name, greeting, answer) => {
     const address = await falseAccelerator((socket) => socket.write(answer), greeting);
     const accelerator = new Accelerator(address);
     await expect(accelerator.load(0, matrix)).rejects.toMatchObject({ code: 'accelerator-wrong' });

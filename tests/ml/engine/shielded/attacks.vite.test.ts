@@ -109,7 +109,7 @@ function guess(masked: Int32Array, candidates: readonly Int32Array[], known: rea
   });
 }
 
-describe('the view of an accelerator', () => {
+describe('what an accelerator sees', () => {
   it.each([
     ['gives a text away where masks are sums of few secret rows', true],
     ['gives nothing away where every mask is used once', false],
@@ -131,7 +131,7 @@ describe('the view of an accelerator', () => {
     expect(isFound).toBe(isBroken);
   });
 
-  it('is uniform and does not go with the activations', async () => {
+  it('is uniform and uncorrelated with the activations', async () => {
     const rows = Array.from({ length: 600 }, activations);
     const view = await viewOf(rows, false);
     const counts = new Float64Array(256);

@@ -30,7 +30,7 @@ const realModels = [embeddedModels()['minilm-med'], ...(smolLm2 ? [smolLm2] : []
 
 describe('an exchange', () => {
   it.each(realModels.map((path) => [basename(path), path] as const))(
-    'gives the integers of the unmasked product, for every linear of %s, forward and backward',
+    'gives the same integers as the product without pads, for every linear layer of %s, forward and backward',
     async (_name, modelPath) => {
       const checkpoint = withInt8Weights(openCheckpoint(modelPath));
       const weights = weightSource(checkpoint.weights);
@@ -69,7 +69,7 @@ describe('an exchange', () => {
 
 describe('a flipped bit', () => {
   it.each(realModels.map((path) => [basename(path), path] as const))(
-    'is caught in the answer for every linear of %s, forward and backward',
+    'is caught in the response for every linear layer of %s, forward and backward',
     async (_name, modelPath) => {
       const checkpoint = withInt8Weights(openCheckpoint(modelPath));
       const weights = weightSource(checkpoint.weights);
@@ -114,8 +114,8 @@ describe('a flipped bit', () => {
   );
 });
 
-describe('a book of masks', () => {
-  it('begins pages in order, no further ahead than it may, and overwrites what is used or left', async () => {
+describe('a queue of one-time pads', () => {
+  it('prepares pads in order, within its look-ahead limit, and overwrites used or leftover pads', async () => {
     const kernels = new Kernels();
     const masks = new Recorder(new PlainMultiplier());
     const exchanger = new Exchanger(kernels, new PlainMultiplier(), masks);
@@ -195,7 +195,7 @@ describe('an accelerator that misbehaves', () => {
     expect(await refusals(200, add(-(2 ** 31)))).toBe(200);
   });
 
-  it('is caught when it is lazy: zeros, the answer before, the answer of another matrix', async () => {
+  it('is caught when it returns zeros, the previous response or the product with another matrix', async () => {
     expect(await refusals(20, (answer) => answer.fill(0))).toBe(20);
     let last = new Uint8Array();
     const giveStale = (answer: Uint8Array): void => {

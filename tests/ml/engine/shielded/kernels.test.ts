@@ -30,12 +30,12 @@ function sumsOf(block: Block, rows: number): bigint[] {
 }
 
 describe('the inner loops of shielding', () => {
-  it('are what their source says', async () => {
+  it('match a fresh compilation of their source', async () => {
     expect(Buffer.from(sharedKernelBytes, 'base64').equals(await compileKernels(true))).toBe(true);
     expect(Buffer.from(ownKernelBytes, 'base64').equals(await compileKernels(false))).toBe(true);
   });
 
-  it('quantise within the bound, mask, and give sums and scales that fit', () => {
+  it('quantise within the bound, add pads, and return matching checksums and scales', () => {
     const [rows, width, bound] = [5, 48, 2 ** 22];
     const x = floats(rows * width, 3);
     x.fill(0, width, 2 * width);
@@ -116,7 +116,7 @@ describe('the inner loops of shielding', () => {
     expect(kernels.mask({ rows: 3, width: 16 }, 100, at)).toBe(1);
   });
 
-  it('take masks off, and sum what is left times the check vectors', () => {
+  it('remove pads, and compute checksums of the result with the check vectors', () => {
     const [rows, stride, from, width] = [3, 48, 16, 32];
     const [answer, masks] = [words(rows * stride), words(rows * stride)];
     const vectors = [words(stride), words(stride)] as const;
@@ -152,7 +152,7 @@ describe('the inner loops of shielding', () => {
 });
 
 describe('the memory of shielding', () => {
-  it('gives pieces that lie apart, and joins what comes back', () => {
+  it('allocates blocks that do not overlap, and merges freed blocks', () => {
     const heap = new BlockHeap(64);
     const sizes = createRandom(6, 'heap');
     const held: Block[] = [];
@@ -173,7 +173,7 @@ describe('the memory of shielding', () => {
     expect(heap.take(64 * 64 * 64)).toEqual({ address: 64, byteLength: 64 * 64 * 64 });
   });
 
-  it('holds what the largest step needs, however many sizes there were', () => {
+  it('grows no larger than the largest step needs, however many sizes were allocated', () => {
     const heap = new BlockHeap(64);
     let [end, most] = [0, 0];
     for (let step = 1; step <= 1000; step++) {

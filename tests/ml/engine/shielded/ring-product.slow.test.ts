@@ -32,7 +32,7 @@ describe.each([
 });
 
 describe('ring products', () => {
-  it('come from the bytes of the rows, put together', () => {
+  it('are reassembled from the products of the rows’ byte planes', () => {
     const kernels = new Kernels();
     const [rows, inner, outer] = [3, 32, 16];
     const values = Int8Array.from({ length: inner * outer }, () => random.integer(255) - 127);
@@ -47,7 +47,7 @@ describe('ring products', () => {
   });
 });
 
-describe('the choice of what multiplies', () => {
+describe('the choice of a multiplier', () => {
   /** Products as `change` leaves them, after `delayMs`. */
   const candidate = async (delayMs: number, change: (answer: Uint8Array) => void): Promise<RingCandidate> => {
     const ring = await RingProduct.create('cpu', 'float64', 1);
@@ -70,7 +70,7 @@ describe('the choice of what multiplies', () => {
     answer.set(new Uint8Array(clamped.buffer));
   };
 
-  it('takes the fastest of those that are exact, and passes over what cannot be opened', async () => {
+  it('chooses the fastest exact one, and skips any that cannot be opened', async () => {
     const [slow, fast, wrong] = [
       await candidate(300, isRight),
       await candidate(0, isRight),
@@ -84,7 +84,7 @@ describe('the choice of what multiplies', () => {
     await fast.dispose();
   });
 
-  it('refuses where nothing is exact', async () => {
+  it('fails if none is exact', async () => {
     await expect(fastestExact([async () => await candidate(0, saturates)])).rejects.toMatchObject({
       code: 'engine-failed',
     });

@@ -109,7 +109,7 @@ describe('a shielded step', () => {
     expect(shielded.costs.exchanges).toBeGreaterThan(small.shielded.costs.exchanges);
   });
 
-  it('ends with the same bits where masks are left out, which the measurements of accuracy rely on', async () => {
+  it('gives the same bits without pads, which the accuracy measurements rely on', async () => {
     const { shielded, unmasked, inputs, program } = engines('llama_tied', lora, languageModel);
     const [masked, bare] = [await shielded.compile(program), await unmasked.compile(program)];
     for (const step of [2, 3, 4]) {
@@ -134,7 +134,7 @@ describe('a shielded step', () => {
     expect(sent.includes(parameters.buffer)).toBe(false);
   });
 
-  it('uses no mask that was prepared for a run which was broken off', async () => {
+  it('uses no pad that was prepared for an aborted run', async () => {
     const { shielded, masks, inputs, program } = engines('bert', lora, meanHead());
     const compiled = await shielded.compile(program);
     const expected = (await compiled.run(inputs)).outputs.get('loss');

@@ -31,7 +31,7 @@ function programs(tokens: number): { readonly whole: Program; readonly lean: Pro
   return { whole, lean: { ...whole, graph, outputs: new Map(), gradients: outputs.slice(1) } };
 }
 
-it('computes the less twice the more room there is, and nothing where all fits', () => {
+it('recomputes less the more memory there is, and nothing if everything fits', () => {
   const { whole, lean } = programs(512);
   const [least, most] = [planOf(translate(lean)), planOf(translate(whole))];
   const rooms = [least.arenaBytes, (least.arenaBytes + most.arenaBytes) / 2, most.arenaBytes];
@@ -54,7 +54,7 @@ it('adds checkpoints to a step that does not fit, unless its gradients are not t
   expect(planWithin(scaled, plan, planOf, room)).toBe(plan);
 });
 
-it('gives the same bits with any memory for a step', async () => {
+it('gives the same bits with any memory limit for a step', async () => {
   const { whole } = programs(128);
   const parameters = Float32Array.from({ length: whole.layout.length }, (_, index) => Math.sin(index));
   const results = [];

@@ -76,7 +76,7 @@ it.each([
   [13, 769, 45],
   [5, 200, 1601],
   [1100, 24, 32],
-])('%i rows go through a matrix of %i × %i and back', async (rows, outputs, inputs) => {
+])('multiplies %i rows by a matrix of %i × %i, forward and backward', async (rows, outputs, inputs) => {
   const weights = holding(numbers(outputs * inputs));
   const [executor, reference] = [opened(weights, 2), new ReferenceExecutor(weights)];
   for (const transposed of [false, true]) {
@@ -88,7 +88,7 @@ it.each([
 });
 
 it.each(['Q2_K', 'Q4_0', 'Q5_1', 'Q6_K', 'Q8_0'] as const)(
-  'a matrix in %s is multiplied with few rows and many, forth and back',
+  'multiplies a matrix in %s with few and many rows, forward and backward',
   async (format) => {
     const shape = [37, 800] as const;
     const weights = inGroups(format, shape[0] * shape[1]);
@@ -120,7 +120,7 @@ it('holds matrices in as many memories as they need, and looks up their rows', a
   expect(relativeDistance(inTwo, await ofBoth(new ReferenceExecutor(weights)))).toBeLessThan(2 * tolerance);
 });
 
-it('no sum overflows where every step of a group is as large as it can be', async () => {
+it('no sum overflows when every quantised value of a group has the largest magnitude', async () => {
   const groups = emptyGroups(groupingOf('Q8_0'), 768 * 768);
   groups.steps.fill(-128);
   groups.scales.fill(1 / 128);
@@ -144,7 +144,7 @@ it('no sum overflows where every term is as large as it can be', async () => {
   expect(forth).toBeCloseTo(5, 2);
 });
 
-it('rounds each row by its own measure, and hands on what is no number', async () => {
+it('quantises each row with its own scale, and propagates non-finite values', async () => {
   const [size, factors] = [40, [1e12, 1e-12, 0, Number.NaN, Infinity, 1]];
   const weights = holding(numbers(size * size));
   const x = numbers(factors.length * size).map((value, i) => value * (factors[Math.floor(i / size)] ?? 1));
@@ -157,7 +157,7 @@ it('rounds each row by its own measure, and hands on what is no number', async (
   expect([...row(found, 3), ...row(found, 4)].filter(Number.isFinite)).toEqual([]);
 });
 
-it('counts the many small probabilities of a vocabulary', async () => {
+it('does not round away the many small probabilities of a vocabulary', async () => {
   const words = 49_152;
   const probabilities = new Float32Array(words).fill(0.1 / words).fill(0.9, 0, 1);
   const [sum] = await linear(opened(holding(new Float32Array(words * 2).fill(1))), probabilities, [words, 2], true);
@@ -173,7 +173,7 @@ it('gives a row the same bits on any number of threads and among any other rows'
   expect(await linear(three, x.slice(800, 1600), shape)).toEqual(all.slice(200, 400));
 });
 
-it('looks up rows of a large table, refuses one that it has not, and goes on', async () => {
+it('looks up rows of a large table, and stays usable after refusing an index out of range', async () => {
   const table = numbers(7500 * 100);
   const executor = opened(holding(table), 2);
   const rowAt = async (id: number): Promise<Float32Array> =>
@@ -184,31 +184,34 @@ it('looks up rows of a large table, refuses one that it has not, and goes on', a
   expect(relativeDistance(await rowAt(7499), table.slice(-100))).toBeLessThan(tolerance);
 });
 
-it('draws the dropout mask of every other executor, also in several tasks', async () => {
+it('draws the same dropout mask as the other executors, also across several tasks', async () => {
   const maskOf = async (executor: Executor): Promise<Float32Array> =>
     await computed(executor, new Float32Array(), (_, graph) => graph.dropoutMask('site', 0.3, [401, 333]));
   expect(relativeDistance(await maskOf(opened(noWeights, 2)), await maskOf(new ReferenceExecutor(noWeights)))).toBe(0);
 });
 
-it.each(['exp', 'sigmoid', 'tanh', 'erf'] as const)('%s is right to a millionth, far out too', async (kind) => {
-  const x = Float32Array.of(Number.NaN, -1e9, -Infinity, ...numbers(2000).map((value) => 640 * value ** 3));
-  const curveOf = async (executor: Executor, at: Float32Array): Promise<Float32Array> =>
-    await computed(executor, at, (op, graph) => op[kind](graph.input('x', [at.length])));
-  const [none, ...found] = await curveOf(opened(noWeights), x);
-  const wanted = await curveOf(new ReferenceExecutor(noWeights), x.slice(1));
-  expect(none).toBeNaN();
-  const errors = wanted.map((value, i) => Math.abs(value - (found[i] ?? Number.NaN)) / Math.max(1, value));
-  expect(Math.max(...errors)).toBeLessThan(1e-6);
-});
+it.each(['exp', 'sigmoid', 'tanh', 'erf'] as const)(
+  '%s is accurate to a millionth, also for extreme inputs',
+  async (kind) => {
+    const x = Float32Array.of(Number.NaN, -1e9, -Infinity, ...numbers(2000).map((value) => 640 * value ** 3));
+    const curveOf = async (executor: Executor, at: Float32Array): Promise<Float32Array> =>
+      await computed(executor, at, (op, graph) => op[kind](graph.input('x', [at.length])));
+    const [none, ...found] = await curveOf(opened(noWeights), x);
+    const wanted = await curveOf(new ReferenceExecutor(noWeights), x.slice(1));
+    expect(none).toBeNaN();
+    const errors = wanted.map((value, i) => Math.abs(value - (found[i] ?? Number.NaN)) / Math.max(1, value));
+    expect(Math.max(...errors)).toBeLessThan(1e-6);
+  },
+);
 
-it('says where a program needs more memory than there can be', async () => {
+it('reports a program that needs more than the maximum memory', async () => {
   const huge = computed(opened(noWeights), numbers(1), (op, graph) =>
     op.expand(graph.input('x', [1]), [2 ** 20, 1025]),
   );
   await expect(huge).rejects.toMatchObject({ code: 'engine-failed', message: expect.stringContaining('4 GB') });
 });
 
-it('leaves to float32 what it cannot compute, and says so', async () => {
+it('falls back to float32 for what it cannot compute, and reports the fallback', async () => {
   const executor = createExecutor(
     { engine: 'onnx', arithmetic: 'int16' },
     holding(Float32Array.of(1, 2, Infinity, 0)),

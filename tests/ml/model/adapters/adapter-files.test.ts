@@ -96,7 +96,7 @@ describe('saveAdapter and loadAdapter', () => {
       { ...sidecar, task: 'generation', adapter: 'prefix', pooling: null, labels: [] },
       llama,
     ],
-  ])('give back %s as it was', async (_, adapter, head, card, config) => {
+  ])('round-trip %s unchanged', async (_, adapter, head, card, config) => {
     const { folder, definition, parameters } = await saved(adapter, head, card, config);
     const loaded = loadAdapter(folder, config);
     expect(loaded.definition.adapterConfig).toEqual(adapter);
@@ -165,7 +165,7 @@ describe('loadAdapter', () => {
     );
   });
 
-  it('wants exactly the tensors of the configuration', async () => {
+  it('requires exactly the tensors of the configuration', async () => {
     const { folder, parameters } = await saved(lora, mean, sidecar);
     const file = join(folder, 'adapter_model.safetensors');
     const [first, ...rest] = [...parameters];
@@ -181,7 +181,7 @@ describe('loadAdapter', () => {
     expect(() => loadAdapter(folder, bert)).toThrow(/1 have a different shape/);
   });
 
-  it('refuses a classifier that is not there, or does not fit its labels', async () => {
+  it('refuses a classifier that is missing or does not match its labels', async () => {
     const { folder, parameters, definition } = await saved(lora, mean, sidecar);
     write(folder, 'cloister.json', { ...sidecar, labels: ['a', 'b', 'c'] });
     expect(() => loadAdapter(folder, bert)).toThrow(refusal('adapter-invalid'));
@@ -215,7 +215,7 @@ describe('loadAdapter', () => {
     }
   });
 
-  it('refuses a rank that the tensors do not have, without making room for it', async () => {
+  it('refuses a rank that does not match the tensors, and an absurdly large one', async () => {
     const { folder } = await saved(lora, mean, sidecar);
     const config = JSON.parse(JSON.stringify(loadAdapter(folder, bert).fields));
     write(folder, 'adapter_config.json', { ...config, r: 4096, rank_pattern: {} });
@@ -252,7 +252,7 @@ describe('the schema of cloister.json', () => {
     return readSidecar(folder);
   }
 
-  it('may be too low for a setting, as release 0.4.0 wrote it', () => {
+  it('is accepted when it is too low for a setting, as release 0.4.0 wrote it', () => {
     expect(readWith({ truncation: 'middle' })).toMatchObject({ schema: 1, truncation: 'middle' });
   });
 

@@ -35,7 +35,7 @@ const select = (change: Partial<LoraConfig>) =>
   }));
 
 describe('selectLoraTargets', () => {
-  it('takes module names, ends of paths and whole paths', () => {
+  it('matches module names, path suffixes and whole paths', () => {
     expect(select({ targets: ['query'] }).map(({ path }) => path)).toEqual([
       '0.attention.self.query',
       '1.attention.self.query',
@@ -49,11 +49,11 @@ describe('selectLoraTargets', () => {
     expect(select({ targets: 'all-linear' })).toHaveLength(9);
   });
 
-  it('does not take a part of a name', () => {
+  it('does not match part of a name', () => {
     expect(() => select({ targets: ['uery'] })).toThrow(expect.objectContaining({ code: 'adapter-invalid' }));
   });
 
-  it('names the targets that are not there and those that are, in few words', () => {
+  it('lists the missing and the available targets in a short error message', () => {
     expect(() => select({ targets: ['query', 'c_attn'] })).toThrow(
       /named c_attn\. The available targets are: query, dense\./,
     );
@@ -69,7 +69,7 @@ describe('selectLoraTargets', () => {
     expect(String(failed).length).toBeLessThan(500);
   });
 
-  it('takes only the layers that are named', () => {
+  it('selects only the given layers', () => {
     expect(select({ layersToTransform: [1, 10] }).map(({ path }) => path)).toEqual([
       '1.attention.self.query',
       '10.attention.self.query',

@@ -51,7 +51,7 @@ describe('parsePeftConfig', () => {
     expect(message).toContain(field);
   });
 
-  it('takes an expression for targets as the modules that the file has, and one for ranks as PEFT reads it', () => {
+  it('resolves a target regex to the file’s modules, and reads a rank pattern as PEFT does', () => {
     const modules = ['encoder.layer.0.attention.self.query', 'encoder.layer.1.attention.self.query'];
     const json = { ...lora, target_modules: '.*query', rank_pattern: { 'layer\\.1\\..*': 4 } };
     const { adapter } = parsePeftConfig(json, modules);
@@ -60,7 +60,7 @@ describe('parsePeftConfig', () => {
     expect(selectLoraTargets(adapter, sites).map(({ rank }) => rank)).toEqual([lora.r, 4]);
   });
 
-  it('takes an empty list for none, as PEFT does', () => {
+  it('treats an empty list as absent, as PEFT does', () => {
     expect(parsePeftConfig({ ...lora, exclude_modules: [], target_parameters: [] }).adapter.kind).toBe('lora');
   });
 

@@ -39,7 +39,7 @@ function opened(model: string, ranking: 'separate' | 'joint' = 'separate') {
 }
 
 describe.each(['bert', 'llama_gqa_untied'])('%s', (model) => {
-  it('computes with changed rows what the base with those weights computes', async () => {
+  it('gives the same results with changed rows as a base model that has those weights', async () => {
     const { checkpoint, plain, definition, rows, inputs, bucket } = opened(model);
     const parameters = someParameters(definition);
     const named = splitParameters(definition.layout, parameters);

@@ -61,7 +61,7 @@ describe.each([
   { model: 'llama_gqa_untied', adapter: plain, isCausal: true },
   { model: 'llama_gqa_untied', adapter: prefix, isCausal: true },
 ])('$model with $adapter.kind', ({ model, adapter, isCausal }) => {
-  it('does not see padding, whatever ids stand there', async () => {
+  it('ignores padding, whatever its token IDs', async () => {
     const whole = await lastRows(model, adapter, { ids: ids.slice(0, 5), tokens: 5 });
     for (const padding of [0, 1, 88]) {
       const padded = await lastRows(model, adapter, {
@@ -72,7 +72,7 @@ describe.each([
     }
   });
 
-  it('looks both ways, or never ahead when causal', async () => {
+  it('attends in both directions, or never to later tokens when causal', async () => {
     const before = await lastRows(model, adapter);
     const after = await lastRows(model, adapter, { ids: ids.with(5, 42) });
     const earlier = largestDifference(rowsOf(after, 8, 0, 5), rowsOf(before, 8, 0, 5));
@@ -80,7 +80,7 @@ describe.each([
     expect(largestDifference(rowsOf(after, 8, 5, 8), rowsOf(before, 8, 5, 8))).toBeGreaterThan(1e-3);
   });
 
-  it('is changed by a prefix, and by nothing when the adapter is zero', async () => {
+  it('is changed by a prefix, but not by an adapter that is zero', async () => {
     const [bare, other] = [await lastRows(model, plain), await lastRows(model, prefix)];
     expect(largestDifference(other, bare)).toBeGreaterThan(1e-3);
     const alsoZero = await lastRows(model, { ...plain, rank: 3, alpha: 100 });
@@ -91,13 +91,13 @@ describe.each([
 describe('inverseFrequencies', () => {
   const config = { rotaryDim: 8, ropeTheta: 10_000, ropeScaling: null };
 
-  it('falls from one by equal ratios', () => {
+  it('is a geometric sequence that falls from 1', () => {
     const expected = [1, 0.1, 0.01, 0.001];
     for (const [index, value] of inverseFrequencies(config).entries())
       expect(value).toBeCloseTo(expected[index] ?? 0, 8);
   });
 
-  it('scales as Llama 3: long waves by the factor, short ones not, those between in between', () => {
+  it('scales as Llama 3 does: long wavelengths by the factor, short ones not at all, and interpolates between', () => {
     const scaled = inverseFrequencies({
       ...config,
       ropeScaling: {

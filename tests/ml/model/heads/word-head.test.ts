@@ -25,7 +25,7 @@ describe('salted terms', () => {
     [['no ct'], ['at']],
     [['mother fever'], ['bever']],
     [['', 'right'], ['sight']],
-  ])('tell the last word of %j from %j, unlike those of release 0.3.0', (one, other) => {
+  ])('distinguish the last word of %j from %j, unlike those of release 0.3.0', (one, other) => {
     expect(termOf(one, false)).toBe(termOf(other, false));
     expect(termOf(one, true)).not.toBe(termOf(other, true));
   });

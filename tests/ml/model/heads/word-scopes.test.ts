@@ -29,7 +29,7 @@ async function marginsAfter(positive: string, negative: string) {
   return (text: string): number => wordLogits(head, [text])[1] ?? 0;
 }
 
-it('gives a denied word no weight, although no training text denies anything', async () => {
+it('does not count a negated word as a finding, although no training text has a negation', async () => {
   const marginOf = await marginsAfter('Treated for sepsis.', 'Treated for gout.');
   const [affirmed = [], ...others] = scopedSentences;
   expect(affirmed.filter((text) => marginOf(text) <= 0)).toEqual([]);
@@ -42,7 +42,7 @@ it.each(['There is no', 'Her mother had'])('learns a label that depends on “%s
   expect(marginOf('Sepsis.')).toBeLessThan(0);
 });
 
-it('counts every mention alike if the labels follow denied findings too', async () => {
+it('counts every mention alike if the labels also follow negated findings', async () => {
   const rows = Array.from({ length: 120 }, (_, row) =>
     labelledText(`${row % 2 ? 'No' : 'Has'} ${row % 3 ? 'gout' : 'sepsis'}.`, row % 3 ? 0 : 1, row),
   );

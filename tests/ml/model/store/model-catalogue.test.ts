@@ -24,7 +24,7 @@ describe('the model catalogue', () => {
     await expect(models.info('toString')).rejects.toMatchObject({ code: 'model-missing' });
   });
 
-  it('adds, lists, describes and removes another as the same weights', async () => {
+  it('adds, lists, describes and removes a copy of the built-in model', async () => {
     const added = await models.add(folder, { name: 'copy' });
     const builtIn = await models.info('minilm-med');
     expect(added).toMatchObject({

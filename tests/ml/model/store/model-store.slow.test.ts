@@ -98,7 +98,7 @@ function copyOfModel(): string {
 }
 
 describe('adding a model', () => {
-  it('tells how far it is, and ends with all', async () => {
+  it('reports progress up to the total size', async () => {
     const { store } = makeStore();
     const steps: AddProgress[] = [];
     const added = await store.add(embeddedPath, { name: 'a', addedAt, onProgress: (step) => steps.push(step) });
@@ -123,7 +123,7 @@ describe('adding a model', () => {
     expect(readdirSync(source)).toEqual(before);
   });
 
-  it('does not begin when it was stopped before', async () => {
+  it('does not start if it is already cancelled', async () => {
     const { root, store } = makeStore();
     const adding = store.add(embeddedPath, { name: 'a', addedAt, signal: AbortSignal.abort() });
     await expect(adding).rejects.toThrow(failing('cancelled', /Stopped on request/));
@@ -142,7 +142,7 @@ describe('adding a model', () => {
     expect(readdirSync(root)).toEqual([]);
   });
 
-  it('moves files that are ours, which takes no room', async () => {
+  it('moves files instead of copying them, which needs no free space', async () => {
     const root = join(temporaryFolder(), 'models');
     const store = createModelStore(root, { freeBytes: async () => 0 });
     const source = copyOfModel();

@@ -50,7 +50,7 @@ it('rewrites short clusters whole and long ones by character, as Hugging Face’
   expect(map?.normalize('ﬁ\u0301\u0301')).toBe('fi\u0301\u0301');
 });
 
-it('is for tables only, and refuses a damaged one', () => {
+it('applies only to precompiled tables, and refuses a damaged one', () => {
   expect(characterMap({ type: 'NFKC' })).toBeNull();
   expect(() => characterMap({ type: 'Precompiled', precompiled_charsmap: 'AAAA' })).toThrow(/damaged/);
   expect(() => characterMap({ type: 'Precompiled', precompiled_charsmap: '/////////////w==' })).toThrow(/damaged/);

@@ -19,7 +19,7 @@ const source = (template: string) => ({ template, bosToken: '<s>', eosToken: '</
 const never = (): boolean => false;
 
 describe('chatFormat', () => {
-  it('is two turns for SmolLM2, without the system text that its template adds unasked', () => {
+  it('is two turns for SmolLM2, without its template’s default system prompt', () => {
     const format = {
       before: '<|im_start|>user\n',
       between: '<|im_end|>\n<|im_start|>assistant\n',
@@ -30,7 +30,7 @@ describe('chatFormat', () => {
     expect(chatFormat(noChatSource, () => true)).toEqual(format);
   });
 
-  it('gives white space before an answer to the answer', () => {
+  it('treats white space before a response as part of the response', () => {
     expect(chatFormat(source(templates['inst_alternate'] ?? ''), never)).toEqual({
       before: '<s>[INST] ',
       between: ' [/INST]',
@@ -39,7 +39,7 @@ describe('chatFormat', () => {
     });
   });
 
-  it('asks a model without a template in plain words', () => {
+  it('uses a plain “Question:” and “Answer:” prompt for a model without a template', () => {
     expect(chatFormat(noChatSource, never)).toMatchObject({ before: 'Question: ', between: '\nAnswer:' });
   });
 
@@ -51,7 +51,7 @@ describe('chatFormat', () => {
     expect(() => chatFormat(source(template), never)).toThrow(expect.objectContaining({ code: 'model-unsupported' }));
   });
 
-  it('gives no date to a template that tests for a clock', () => {
+  it('leaves strftime_now undefined for a template that checks for it', () => {
     const template = "{% if strftime_now is defined %}{{ strftime_now('%Y') }}{% else %}no clock{% endif %}";
     expect(renderChat(template, { messages: [], add_generation_prompt: false })).toBe('no clock');
     expect(withFixedTemplate(source(template), false).template).toBe(template);

@@ -58,7 +58,7 @@ describe('a tokenizer inside a GGUF file', () => {
     }
   });
 
-  it('that is of SentencePiece, with a score a token in place of merges, gives the ids of the tokenizer.json', () => {
+  it('of the SentencePiece type, with token scores instead of merges, gives the ids of the tokenizer.json', () => {
     const name = 'tiny_sentencepiece_bpe_style';
     const { model } = bpeSchema.parse(goldenJson('tokenizers', `${name}.tokenizer.json`));
     const rank = new Map(model.merges.map((merge, index) => [[merge].flat().join('').replaceAll(' ', ''), index]));

@@ -63,7 +63,7 @@ describe('a folder without tokenizer.json', () => {
       expect(tokenizer.encode(text, { addSpecialTokens: false }).ids, text).toEqual(ids);
   });
 
-  it('is refused in words when there is nothing to read, or it is damaged', () => {
+  it('is refused with a clear error if the vocabulary is missing or damaged', () => {
     const folder = temporaryFolder();
     expect(() => loadFolderTokenizer(folder, 10)).toThrow(/no tokenizer/);
     writeFileSync(join(folder, 'vocab.txt'), 'a\nb\n');

@@ -29,7 +29,7 @@ it('shares a loaded tokenizer only while its file and the model are the same', (
 });
 
 describe('encoding one text', () => {
-  it('never gives more than the maximum, keeps the end token, and says when it cut', () => {
+  it('never exceeds the maximum, keeps the end token, and reports truncation', () => {
     fc.assert(
       fc.property(text, fc.integer({ min: 2, max: 30 }), (given, maxTokens) => {
         const whole = tokenizer.encode(given, { addSpecialTokens: true });
@@ -48,7 +48,7 @@ describe('encoding one text', () => {
     expect(() => tokenizer.encodePair('a', 'b', { maxTokens: 2, cut: 'longest-first' })).toThrow(RangeError);
   });
 
-  it('encodes nothing as nothing, and decodes it so', () => {
+  it('encodes an empty text as no tokens, and decodes no tokens as an empty text', () => {
     expect(tokenizer.encode('', { addSpecialTokens: true }).ids).toEqual([cls, sep]);
     expect(tokenizer.encode('', { addSpecialTokens: false })).toEqual({ ids: [], truncated: false });
     expect(tokenizer.decode([])).toBe('');
@@ -133,7 +133,7 @@ describe('a tokenizer that is not usable', () => {
 });
 
 describe('the chat format of SmolLM2', () => {
-  it('is two special turns without a system text', () => {
+  it('is two turns with special tokens and no system prompt', () => {
     const smollm2 = tokenizerFromJson(goldenJson('tokenizers', 'smollm2.tokenizer.json'), 'tokenizer.json', 49_152);
     const { before, between, endId } = smollm2.chat();
     const prompt = `${before}What is gout?${between}`;

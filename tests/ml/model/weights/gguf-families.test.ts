@@ -146,7 +146,7 @@ describe('GGUF files of the family', () => {
 it.each([
   ['Q4_0', 2, 18],
   ['Q8_0', 8, 34],
-])('matrices in %s blocks are held as they are, rows in their places', (_, typeId, blockBytes) => {
+])('matrices in %s blocks stay quantised, with their rows in the right order', (_, typeId, blockBytes) => {
   const sizes = { embedding_length: 64, block_count: 1, feed_forward_length: 64, context_length: 32 };
   const heads = { 'attention.head_count': 2, 'attention.head_count_kv': 1 };
   const blocks = (rows: number): GgufTensorContent => {
@@ -203,7 +203,7 @@ describe('scaled positions in GGUF', () => {
     found.close();
   });
 
-  it('may be slowed by one number', () => {
+  it('support a linear scaling factor', () => {
     const linear = { 'llama.rope.scaling.type': 'linear', 'llama.rope.scaling.factor': 4 };
     const [plain, slow] = [written(metadata, tensors), written({ ...metadata, ...linear }, tensors)];
     expect(frequencies(slow.config)).toEqual(frequencies(plain.config).map((frequency) => frequency / 4));

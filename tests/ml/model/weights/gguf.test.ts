@@ -56,7 +56,7 @@ describe('block formats', () => {
 });
 
 describe('GGUF files', () => {
-  it('read from many windows of the header', () => {
+  it('are read when the header spans many read buffers', () => {
     const tokens = Array.from({ length: 60_000 }, (_, i) => `token ${i}`);
     const file = openGguf(written(ggufBytes({ 'a.list': tokens, 'b.last': 7 }, { t: floats(1, 2, 3) })));
     expect(file.metadata.get('a.list')).toEqual(tokens);
@@ -65,7 +65,7 @@ describe('GGUF files', () => {
     file.close();
   });
 
-  it('refuse tensors of one name, overlapping tensors and odd alignments', () => {
+  it('refuse duplicate tensor names, overlapping tensors and odd alignments', () => {
     const twice = ggufBytes({}, { aa: floats(1), ab: floats(2) });
     const renamed = Buffer.from(twice.toString('latin1').replace('ab', 'aa'), 'latin1');
     expect(() => openGguf(written(renamed))).toThrow(/"aa" appears twice/);

@@ -77,7 +77,7 @@ describe.each(readers)('a damaged $kind file', ({ file, read }) => {
     );
   });
 
-  it('is refused when it is cut anywhere', () => {
+  it('is refused when it is truncated at any point', () => {
     const path = join(temporaryFolder(), 'cut');
     // A GGUF file may end with up to 31 bytes of padding, which nobody misses.
     const last = original.length - 32;

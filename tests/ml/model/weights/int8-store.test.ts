@@ -29,7 +29,7 @@ describe('a model with int8 weights', () => {
     }
   });
 
-  it('is the stored one where that has int8 rows', () => {
+  it('keeps the stored weights if they are already int8 rows', () => {
     const embedded = openCheckpoint(embeddedModels()['minilm-med']);
     const name = 'bert.encoder.layer.0.output.dense.weight';
     const same = withInt8Weights(embedded).weights;

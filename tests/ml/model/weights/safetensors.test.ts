@@ -131,7 +131,7 @@ describe('reading safetensors', () => {
     expect(() => openSafetensors(folder)).toThrow(/"w" has no matching _scale/);
   });
 
-  it('says where plain float32 lies, and reads it into shared memory when asked', () => {
+  it('gives the file region of a float32 tensor, and reads it into shared memory on request', () => {
     const path = goldenPath('models', 'bert', 'model.safetensors');
     const store = openSafetensors(path);
     const name = 'bert.pooler.dense.bias';
@@ -164,7 +164,7 @@ describe('reading safetensors', () => {
     expect(() => openSafetensors(folder)).toThrow(/not a \.safetensors file in this folder/);
   });
 
-  it('says that a tensor is not there', () => {
+  it('reports a missing tensor', () => {
     const store = openSafetensors(goldenPath('models', 'bert'));
     expect(() => store.read('no.such')).toThrow(/no tensor "no.such"/);
     store.close();

@@ -29,7 +29,7 @@ describe.each(['zip.bin', 'legacy.bin', 'protocol4.bin'])('%s', (name) => {
     expect(contentOf(openSafetensors(fixture('torch', name)))).toEqual(expected);
   });
 
-  it('is refused in words where it is cut short, and never fails otherwise where a byte is wrong', () => {
+  it('is refused when truncated, and never throws an unexpected error for a corrupted byte', () => {
     const [whole, path] = [readFileSync(fixture('torch', name)), join(temporaryFolder(), name)];
     const outcomeOf = (bytes: Buffer): unknown => {
       writeFileSync(path, bytes);

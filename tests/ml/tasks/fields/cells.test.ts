@@ -40,7 +40,7 @@ it.each([
   expect((await readTable(fileOf([`letter;${label}`, ...lines]), { label })).values.flat()).toEqual(expected);
 });
 
-it('prefers an option to a code for missing data, and names the likely cause of an unfit cell', async () => {
+it('prefers an option to a code for missing data, and names the likely cause of an invalid cell', async () => {
   const schema = dictionaryOf(
     'side,a,radio,Side,"01, left | UNK, unclear"',
     'er,a,yesno,ER',

@@ -123,7 +123,7 @@ it.each<[string, Field, Wordings]>([
     { name: 'diabète', type: 'boolean' },
     { 'Diabète ancien.': true, 'Pas de diabète.': false, 'Vit seule.': null },
   ],
-])('learns %s without marks', async (_, field, wordings) => {
+])('learns %s without marking any value for review', async (_, field, wordings) => {
   const fill = await trained(field, wordings);
   for (const [text, value] of Object.entries(wordings))
     expect.soft({ text, ...(await fill(text)) }).toMatchObject({ text, value, review: null });
@@ -135,7 +135,7 @@ it('learns from examples that a relative does not count', async () => {
   expect(await fill('His uncle has diabetes.')).toMatchObject({ value: null });
 });
 
-it('marks a German sentence about a relative, and keeps its value', async () => {
+it('marks a German sentence about a relative for review, and keeps its value', async () => {
   const fill = await trained(diabetes, { 'Sie hat Diabetes.': true, 'Kein Diabetes.': false, 'Lebt allein.': null });
   expect(await fill('Ihre Schwester hat Diabetes.')).toMatchObject({ value: true, review: 'person' });
 });

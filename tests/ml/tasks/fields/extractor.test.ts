@@ -16,7 +16,7 @@ import { cacheAssertions } from '../../../support/cached-assertions.ts';
 
 cacheAssertions();
 
-it('fills a form with every type of field, and marks what is not an exact value', async () => {
+it('fills a form with every type of field, and marks inexact values for review', async () => {
   const texts = filledTexts(70);
   const words = await fitAtSite(surgeryForm, texts.slice(0, 50), {});
   const { metrics } =
@@ -110,7 +110,7 @@ it.each([
   },
 );
 
-it('gives no weight to the words of the only patient whose letters lack a cue, unless a study began earlier', async () => {
+it('gives no weight to the words of the only patient whose letters lack a cue, except in an older study', async () => {
   const form: Form = { fields: [{ name: 'admitted', type: 'boolean' }] };
   const train = Array.from({ length: 86 }, (_, row) => {
     const [isHers, isAdmitted] = [row >= 80, row % 2 === 0];

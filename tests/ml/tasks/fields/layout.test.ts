@@ -33,7 +33,7 @@ it.each([
   expect(`${before}«${mention}»${after}`.replaceAll(/\s+/g, ' ').trim()).toBe(wanted);
 });
 
-it('ends a sentence after a decimal number only for an earlier extractor, which was fitted so', () => {
+it('ends a sentence after a decimal number only for an older extractor that was fitted that way', () => {
   const [letter, number] = ['K 4.2 Na 140', { start: 2, end: 5 }];
   expect(layoutOf(letter).isSentenceEnd(number)).toBe(true);
   expect(layoutOf(letter, true).isSentenceEnd(number)).toBe(false);
@@ -84,7 +84,7 @@ describe('an extractor that was trained on plain sentences', () => {
     expect(diabetes?.value).toBeNull();
   });
 
-  it('stores its way of reading, so that an earlier extractor keeps its own', async () => {
+  it('stores its layout rules, so that an older extractor keeps its own', async () => {
     expect(wordHeadOf(wordTensors(head), head.bias.length)).toEqual(head);
     const { readsStatements: _, ...earlier } = head;
     expect([head, earlier].map(schemaFor)).toEqual([3, 2]);

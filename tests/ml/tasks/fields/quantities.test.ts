@@ -129,7 +129,7 @@ it.each([
   ['partial', '', ['two thousand five hundred']],
   ['unit', 'copies/mL', ['4.5 log copies/mL', '4.5 log10', '45 IU/mL']],
   ['ambiguous', 'cm', ['172. 5 cm', '71 in clinic', '12 and 8 mm']],
-])('gives the doubt %s to a value in %s', (doubt, unit, texts) => {
+])('sets the doubt %s on a value in %s', (doubt, unit, texts) => {
   expect(texts.map((text) => [text, readAll(text, unit)[0]?.doubt])).toEqual(texts.map((text) => [text, doubt]));
 });
 

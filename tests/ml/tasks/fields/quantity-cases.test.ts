@@ -19,7 +19,7 @@ it.each([
     });
 });
 
-it('converts to the unit in a description, and marks what adjoins a number unread', async () => {
+it('converts to the unit in a description, and marks a number with unparsed adjoining text for review', async () => {
   const { fill } = await trainOnCase('unit-of-the-field-lost', { schema: 'pydantic.json' });
   expect(await fill('Weight 165.0 lb.', 'weight')).toMatchObject({ value: 74.8 });
   for (const written of ['120 Pfund', '95 kgf', '7O kg', '80/85 kg', '80 kg 500', '80 grand'])
@@ -33,7 +33,7 @@ it('reads a UCUM code, and keeps the unit of the letters out of the declared for
   expect(await fill('Blood pressure 131/72 mmHg.', 'sbp')).toMatchObject({ value: 131, review: null });
 });
 
-it('marks a notation that only unrelated digits would settle', async () => {
+it('marks a notation as ambiguous if only unrelated digits would resolve it', async () => {
   const name = 'notation-settled-by-unrelated-digits';
   const { fill } = await trainOnCase(name, { label: 'viral_load,admitted', rows: 30 });
   for (const { letter, field, right } of newLetters(name)) {
@@ -42,7 +42,7 @@ it('marks a notation that only unrelated digits would settle', async () => {
   }
 });
 
-it('marks a bound in words', async () => {
+it('marks a bound that is written in words for review', async () => {
   const { fill } = await trainOnCase('range-or-bound-not-marked', { label: 'lvef', rows: 30 });
   expect(await fill('LVEF 55% or more.', 'lvef')).toMatchObject({ value: 55, review: 'bound' });
   expect(await fill('LVEF exceeds 55%.', 'lvef')).toMatchObject({ value: 55, review: 'bound' });

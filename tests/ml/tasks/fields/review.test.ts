@@ -73,7 +73,7 @@ describe.each([
       expect(await fill(`Seen in clinic. ${sentence} Review in 6 weeks.`, field)).toMatchObject(wanted);
     });
 
-  it('marks only dates such as 11/02/2021 in held-out letters', async () => {
+  it('marks values in held-out letters for review only as ambiguous', async () => {
     for (const { first } of [...dataset.examples.validation, ...dataset.examples.test])
       for (const field of form.fields)
         expect((await fill(first, field.name)).review, `${field.name}: ${first}`).toBeOneOf([null, 'ambiguous']);
@@ -105,7 +105,7 @@ it('marks a new unit of a field that has none to convert it to', async () => {
   expect(await reviewAfter(uniform, 'Dose 60 g.')).toBe('unit');
 });
 
-it('knows a word or a size only from five people, however many letters they have', async () => {
+it('treats a word or a magnitude as familiar only if five people have it, however many letters they have', async () => {
   const withRare = (people: number, text: string, value: number) => [
     ...uniform,
     ...Array.from({ length: 10 }, (_, row) => rowOf(text, value, `rare${row % people}`)),
@@ -119,7 +119,7 @@ it('knows a word or a size only from five people, however many letters they have
   }
 });
 
-it('stores the profile with the extractor, and refuses half of one', async () => {
+it('stores the profile with the extractor, and refuses an incomplete one', async () => {
   const head = await fitAtSite(form, uniform, {});
   const tensors = new Map(wordTensors(head));
   expect(wordHeadOf(tensors, 1)).toEqual(head);
@@ -145,7 +145,7 @@ it('marks a number that a generative model left unread, and a second value', () 
   ]);
 });
 
-it('states the cost of review over all fields, including one whose own counts are suppressed', () => {
+it('reports the share of values to review over all fields, including one whose own counts are suppressed', () => {
   const pooled = formFiguresOf({ fields: [dose, { name: 'rare', type: 'date' }] }, [40, 0, 20, 2, 50, 45, 0, 0, 0]);
   expect(sayReview(pooled, 50, 'en')).toBe(
     '20 of 100 values are marked for review (20.0%). Wrong values among the others: 2 (2.5%).',

@@ -39,7 +39,7 @@ it.each([
   expect(findNumbers(text).map(read).map(shown).join('; ')).toBe(expected);
 });
 
-it('doubts a number outside the limits of its field', () => {
+it('flags a number outside the limits of its field', () => {
   const read = numberReader({ name: 'ef', type: 'number', decimals: 0, minimum: 5, maximum: 90 });
   expect(findNumbers('EF 55, EF 550').map(read).map(shown)).toEqual(['55', '550 limits']);
 });
@@ -62,7 +62,7 @@ it.each([
   expect(findDates(text).map(shown).join('; ')).toBe(expected);
 });
 
-it('knows a unit only if it is the whole text', () => {
+it('recognises a unit only if it is the whole text', () => {
   expect(['mL/min/1.73 m²', '1/min', 'mm Hg', 'furlong', 'kg extra'].map((unit) => parseUnit(unit) !== null)).toEqual([
     true,
     true,

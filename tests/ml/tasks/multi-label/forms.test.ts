@@ -143,11 +143,11 @@ it.for<readonly [readonly string[], readonly string[], Options?]>([
   [['lung', 'cancer', '["lung cancer"]', '["a (b"]'], []],
   [['nausea;fever', 'vomiting', 'nausea/vomiting'], []],
   [['5" wound;gout', "'t Hart syndrome"], []],
-])('reads %j with the doubts %j, which the user can answer', async ([rows, doubts, options]) => {
+])('reads %j with the warnings %j, which the user can resolve', async ([rows, doubts, options]) => {
   expect(doubtsOf(await load(rows, options))).toEqual(doubts);
 });
 
-it.each(['x,', ',x,,'])('doubts the rare row "%s", whose labels may have moved to other columns', async (cells) => {
+it.each(['x,', ',x,,'])('flags the rare row "%s", whose labels may have moved to other columns', async (cells) => {
   const lines = Array.from(
     { length: 20 },
     (_, row) => `${row},The patient in bed ${row}.,${row === 7 ? cells : 'x,,x'}`,
@@ -185,7 +185,7 @@ it.each([
   expect(doubtsOf(read)).toEqual(isMoved ? ['labels-moved 9'] : []);
 });
 
-it('doubts a header with a doubled delimiter, which moves every label', async () => {
+it('flags a header with a doubled delimiter, which shifts every label', async () => {
   const lines = Array.from({ length: 20 }, (_, row) => `The patient in bed ${row}.,${row % 2},${1 - (row % 2)}`);
   const read = await loadWritten(temporaryFolder(), 'csv', ['text,,a,b', ...lines].join('\n'), { label: 'a,b' });
   expect(doubtsOf(read)).toEqual(['labels-moved 2']);
@@ -253,7 +253,7 @@ it('parses --label-values, and refuses a template that was not filled in', () =>
   expect(['1=…', '1', '1=yes,1.0=no'].map(parseLabelValues)).toEqual([null, null, null]);
 });
 
-it('doubts a lone list number, which is the end of a damaged list, but accepts numbered labels', async () => {
+it('flags a stray list number as the end of a damaged list, but accepts numbered labels', async () => {
   expect(doubtsOf(await load(['gout', 'character|0)', 'asthma|gout']))).toEqual(['label-stray 3']);
   expect(doubtsOf(await load(['0)', '0)|1)', '1)|2)', '2)']))).toEqual([]);
 });

@@ -42,7 +42,7 @@ it('gives the figures of scikit-learn 1.9.1', () => {
   );
 });
 
-it('calibrates logits that are too sure and shifted, and gives a rare label sooner than a common one', () => {
+it('calibrates overconfident, shifted logits, and gives a rare label a lower threshold than a common one', () => {
   const random = createRandom(1, 'labels');
   const odds = Array.from({ length: 3000 }, () => [0, -1, -4].map((prior) => prior + 1.5 * random.normal()));
   const texts = odds.map((row) =>
@@ -95,7 +95,7 @@ it('has one loss and one gradient, in the graph, over windows and under DP-SGD',
     expect(gradientNorm(plain.map((value, at) => value - (other[at] ?? 0)))).toBeLessThan(1e-4 * gradientNorm(plain));
 });
 
-it('takes behind a cut only labels that the model has', () => {
+it('accepts only the model’s own labels on the server side of a split model', () => {
   const limits = cutLimits(tinySession('bert', head).definition, { maxTokens: 128 });
   const told = texts.map(withoutWords);
   expect(textsBehindCut(told).map(({ target }) => target)).toEqual(texts.map(({ target }) => target));

@@ -84,11 +84,11 @@ it.each<readonly [string, () => Promise<TaskDataset>]>([
   expect(dataset.notes).toContainEqual(expect.objectContaining({ code: 'labels-none', args: { count: 3 } }));
 });
 
-it('takes one column of yes and no for one label', async () => {
+it('reads a single yes/no column as one label', async () => {
   expect((await load(ticked('1', '0'), { label: 'I10' })).labels).toEqual(['I10']);
 });
 
-it('keeps a comma within a label where semicolons part them', async () => {
+it('keeps a comma within a label if semicolons separate the labels', async () => {
   const { labels } = await load(inCells((own) => own.map((code) => `${code}, chronic`).join(';')));
   expect(labels).toEqual(codes.map((code) => `${code}, chronic`));
   expect(labelsInCell('{I10,"Asthma, mild"}', false)).toEqual(['I10', 'Asthma, mild']);
@@ -153,7 +153,7 @@ it.each([
   [['benign; no follow-up', 'malignant'], false],
   [['benign; no follow-up', 'benign; follow-up', 'malignant'], false],
   [['1,0', '1,5', '2,0', '0,5', '0,0'], false],
-])('takes %j for lists: %s', (cells, are) => {
+])('detects whether the cells %j are lists: %s', (cells, are) => {
   expect(areLists(cells)).toBe(are);
 });
 

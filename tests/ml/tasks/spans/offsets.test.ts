@@ -33,21 +33,21 @@ describe('a cell of spans', () => {
     expect(read('🫁 Has:\r\nasthma today', written)).toBe('🫁 Has:\r\n[asthma](D) today');
   });
 
-  it('counts a byte order mark where the quotes say so', () => {
+  it('counts a byte order mark in the offsets if the quoted text requires it', () => {
     expect(read('asthma today', { ...span(1, 7), text: 'asthma' })).toBe('[asthma](D) today');
     expect(read('a\r\nb\r\nflu', { ...span(5, 8), text: 'flu' })).toBe('a\r\nb\r\n[flu](D)');
   });
 
-  it('counts bytes or graphemes where the quotes say so', () => {
+  it('reads offsets as bytes or graphemes if the quoted text requires it', () => {
     expect(read('Übel, Gicht', { ...span(7, 12), text: 'Gicht' })).toBe('Übel, [Gicht](D)');
     expect(read('U\u0308bel, Gicht', { ...span(6, 11), text: 'Gicht' })).toBe('U\u0308bel, [Gicht](D)');
   });
 
-  it('has each Chinese character for a word', () => {
+  it('treats each Chinese character as a word', () => {
     expect(read('患有哮喘病', span(2, 4))).toBe('患有[哮喘](D)病');
   });
 
-  it('keeps the longest of spans that overlap, widens to words, and remarks on both', () => {
+  it('keeps the longest of overlapping spans, widens spans to whole words, and reports both', () => {
     expect(read('lung cancer', span(0, 4, 'O'), span(0, 11))).toBe('[lung cancer](D) ! spans-overlap');
     expect(read('asthmatic', span(0, 6))).toBe('[asthmatic](D) ! spans-within-words');
     expect(read('flu', span(0, 3), span(0, 3))).toBe('[flu](D)');
@@ -69,7 +69,7 @@ describe('a cell of spans', () => {
 });
 
 describe('edits', () => {
-  it('leave a stretch that they do not touch on its characters, there and back', () => {
+  it('map an untouched range to the same characters, in both directions', () => {
     const random = createRandom(1, 'edits');
     for (let trial = 0; trial < 200; trial++) {
       let [before, after] = ['', ''];
@@ -93,7 +93,7 @@ describe('edits', () => {
     }
   });
 
-  it('give a mask that two spans share to the first', () => {
+  it('assign a redaction placeholder that two spans share to the first', () => {
     const edits = [{ start: 3, end: 13, length: 6 }];
     expect(markedUp('Ms [NAME] coughs', movedSpans([span(3, 7, 'A'), span(8, 13, 'B'), span(14, 20)], edits))).toBe(
       'Ms [[NAME]](A) [coughs](D)',
@@ -109,22 +109,25 @@ describe('the rows of a file', () => {
   }
   const well = { text: 'Well.', spans: [] };
 
-  it.each([Infinity, 0])('keep their spans through masking, with %d characters held', async (maxCharacters) => {
-    const text = 'Dr. Okafor saw Me\u0301nie\u0300re on 3 May 2024, and asthma.';
-    const spans = [span(15, 24), span(text.length - 7, text.length - 1)];
-    const { examples, readAgain } = await load([{ text, spans }, well], { masks: 'words', maxCharacters });
-    const example = examples.train.find(({ row }) => row === 0);
-    let masked = example?.first ?? '';
-    for await (const { row, first } of readAgain?.() ?? []) if (row === 0) masked = first;
-    expect(masked).not.toMatch(/Okafor|May/);
-    expect(example?.annotations?.map(({ start, end }) => masked.slice(start, end))).toEqual([
-      'Me\u0301nie\u0300re',
-      'asthma',
-    ]);
-    expect(examples.train).toHaveLength(2);
-  });
+  it.each([Infinity, 0])(
+    'keep their spans through redaction, with %d characters held in memory',
+    async (maxCharacters) => {
+      const text = 'Dr. Okafor saw Me\u0301nie\u0300re on 3 May 2024, and asthma.';
+      const spans = [span(15, 24), span(text.length - 7, text.length - 1)];
+      const { examples, readAgain } = await load([{ text, spans }, well], { masks: 'words', maxCharacters });
+      const example = examples.train.find(({ row }) => row === 0);
+      let masked = example?.first ?? '';
+      for await (const { row, first } of readAgain?.() ?? []) if (row === 0) masked = first;
+      expect(masked).not.toMatch(/Okafor|May/);
+      expect(example?.annotations?.map(({ start, end }) => masked.slice(start, end))).toEqual([
+        'Me\u0301nie\u0300re',
+        'asthma',
+      ]);
+      expect(examples.train).toHaveLength(2);
+    },
+  );
 
-  it('are named where a span is wrong or was changed', async () => {
+  it('are reported by number if a span is invalid or was changed', async () => {
     await expect(load([well, { text: 'flu', spans: [span(0, 9)] }])).rejects.toThrow(
       /^Row 2 \(notes\.jsonl, line 2\): the span from 0 to 9 lies outside/,
     );

@@ -200,7 +200,7 @@ describe.each([undefined, 'window'] as const)('a token head with the tagger %s',
     );
   });
 
-  it('gives the words of a long text what their windows get by themselves', async () => {
+  it('gives the words of a long text the same logits as their window alone', async () => {
     const { session, parameters } = opened();
     const { logits, rowLosses } = await session.predict([long], 1, parameters);
     const last = await session.predict(parts.slice(-1), 1, parameters);
@@ -210,7 +210,7 @@ describe.each([undefined, 'window'] as const)('a token head with the tagger %s',
     );
   });
 
-  it('takes behind a cut only the tags that it has', () => {
+  it('accepts only its own tags on the server side of a split model', () => {
     const limits = cutLimits(opened().session.definition, { maxTokens: 9000, window: 128 });
     const told = withoutWords(long);
     expect(textsBehindCut([told])[0]?.target).toEqual(long.target);

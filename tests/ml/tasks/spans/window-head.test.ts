@@ -30,7 +30,7 @@ it('has a schema that release 0.4.0 refuses', async () => {
   expect(outputs).toEqual([5, 15]);
 });
 
-it('begins with the predictions of an earlier adapter that has none', async () => {
+it('starts with the same predictions as an earlier adapter without a window head', async () => {
   const { adapter, checkpoint, executor, definition: earlier, parameters } = await entityModel('bert');
   const head = spans.head(checkpoint, 2, { pooling: null, readsMean: false, tagger: 'window' });
   const definition = new ModelDefinition(checkpoint.config, earlier.adapterConfig, head);

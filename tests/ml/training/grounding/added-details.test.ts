@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { addedDetails } from '../../../../src-enclave/ml/training/grounding/added-details.ts';
 
-describe('what an answer has and its input does not', () => {
+describe('details in a response that are not in its input', () => {
   it.each([
     ['I am seventy six years old.', 'A 76-year-old.', []],
     ['I am seventy six years old.', 'A 67-year-old.', ['number 67']],
