@@ -71,7 +71,7 @@ describe('golden aggregation', () => {
     const file = aggregationFile(name);
     const contributions = contributionsOf(file, examples);
 
-    it('averages by examples', () =>
+    it('weights the average by the number of examples', () =>
       expect(difference(federatedAverage(contributions), file.layers('fedavg'))).toBeLessThanOrEqual(tolerance));
 
     it('takes the median', () =>
@@ -86,7 +86,7 @@ describe('golden aggregation', () => {
       ).toBeLessThanOrEqual(tolerance),
     );
 
-    it('chooses by Krum, one and several', () => {
+    it('selects as Krum and Multi-Krum do', () => {
       const distances = squaredDistances(contributions);
       const wanted = file.floats('distances_squared');
       for (const [index, distance] of distances.flatMap((row) => [...row]).entries())
@@ -102,7 +102,7 @@ describe('golden aggregation', () => {
       ).toBeLessThanOrEqual(tolerance);
     });
 
-    it.runIf(chosen !== undefined)('takes Bulyan, as the paper has it and as Flower’s newer interface', () => {
+    it.runIf(chosen !== undefined)('matches Bulyan, both as in the paper and as in Flower’s newer API', () => {
       const { f = 0, theta = 0, beta = 0 } = chosen ?? {};
       expect(difference(bulyan(contributions, f), file.layers('bulyan'))).toBeLessThanOrEqual(tolerance);
       const scores = krumScores(squaredDistances(contributions), [...contributions.keys()], f);
@@ -133,7 +133,7 @@ describe('golden aggregation', () => {
       return adaptiveStep(state, current, average, { kind, rate: parameter('eta'), betas, floor: parameter('tau') });
     };
 
-    it('steps as often as there are rounds', () => {
+    it('matches the reference result after every round', () => {
       let [adapter, state]: [NamedTensors, ServerState | null] = [file.layers('initial'), null];
       for (const [index, examples] of num_examples.entries()) {
         const average = federatedAverage(contributionsOf(file, examples, `round${index + 1}.client`));

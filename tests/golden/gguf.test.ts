@@ -56,7 +56,7 @@ function withGguf<T>(name: string, use: (file: GgufFile) => T): T {
 }
 
 describe('GGUF fixtures', () => {
-  it('are of both kinds', () => {
+  it('include both tensor types and checkpoints', () => {
     expect(typeCases.length).toBeGreaterThan(0);
     expect(checkpointCases.length).toBeGreaterThan(0);
   });

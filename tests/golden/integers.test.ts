@@ -58,7 +58,7 @@ it.each([...families])('%s has the gradients of float32, with each adapter', asy
       );
 });
 
-it.each(['llama_tied', 'gpt2'])('%s writes in 16 bits what it writes in float32', async (name) => {
+it.each(['llama_tied', 'gpt2'])('%s generates the same tokens in 16 bits as in float32', async (name) => {
   const { config, weights } = openGolden(name);
   const definition = new ModelDefinition(config, lora, languageModel);
   const writtenIn = async (arithmetic: Arithmetic): Promise<readonly (number | null)[]> => {

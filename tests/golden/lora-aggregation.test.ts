@@ -70,7 +70,7 @@ describe('golden averages of LoRA', () => {
         ).toBeLessThanOrEqual(1e-10);
   });
 
-  it.each(heldCases)('%s: the plain mean of one factor is exact while the other is held', (name) => {
+  it.each(heldCases)('%s: the plain mean of one factor is exact while the other is frozen', (name) => {
     const { num_examples: examples } = z
       .object({ num_examples: z.array(z.int()) })
       .parse(goldenJson('agg', `${name}.json`));

@@ -75,7 +75,7 @@ describe('malformed files', () => {
     expect(failure?.message).toContain(entry.file);
   });
 
-  it('leaves prototypes alone', () => {
+  it('does not pollute prototypes', () => {
     const probe: Record<string, unknown> = {};
     for (const { file, reader } of files.filter((entry) => entry.reader !== 'config')) {
       failureOf(() => readerOf(reader)(goldenPath('malformed', file)));

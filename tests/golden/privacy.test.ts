@@ -24,7 +24,7 @@ const rowsOf = <Row extends z.ZodType>(file: string, row: Row): z.output<Row>[] 
 const apart = (actual: number, wanted: number): number => Math.abs(actual / wanted - 1);
 
 describe.runIf(goldenNames('dp').length > 0)('accountants', () => {
-  it('give each order of one step', () => {
+  it('give the Rényi divergence of one step at each order', () => {
     const row = z.object({
       noise_multiplier: z.number(),
       sample_rate: z.number(),
@@ -64,7 +64,7 @@ describe.runIf(goldenNames('dp').length > 0)('accountants', () => {
     },
   );
 
-  it('give the ε of sums in a tree, each person in as many as it has levels', () => {
+  it('give the ε of tree aggregation, with one step for each level of the tree', () => {
     const row = z.object({
       noise_multiplier: z.number(),
       step_count: z.int(),
@@ -82,7 +82,7 @@ describe.runIf(goldenNames('dp').length > 0)('accountants', () => {
     }
   });
 
-  it('find the noise for an ε', () => {
+  it('find the noise multiplier for a target ε', () => {
     const row = z.object({
       target_epsilon: z.number(),
       delta: z.number(),
@@ -107,7 +107,7 @@ describe.runIf(goldenNames('dp').length > 0)('accountants', () => {
     }
   });
 
-  it('find the noise for one sum over everybody', () => {
+  it('find the noise of the analytic Gaussian mechanism', () => {
     const row = z.object({ epsilon: z.number(), delta: z.number(), sigma: z.number() });
     for (const { epsilon, delta, sigma } of rowsOf('analytic_gaussian.json', row))
       expect(

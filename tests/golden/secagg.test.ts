@@ -30,7 +30,7 @@ const typed = (kind: z.infer<typeof dtype>, values: readonly number[]): Float32A
 /** A scalar, or numbers in lists in lists. */
 const flat = (values: unknown): number[] => [values].flat(Infinity).map(Number);
 
-it('agrees on keys and seals as Flower does', () => {
+it('derives shared keys and encrypts as Flower does', () => {
   const pem = {
     private_a_pem: z.string(),
     public_a_pem: z.string(),
@@ -53,7 +53,7 @@ it('agrees on keys and seals as Flower does', () => {
   );
 });
 
-it('shares secrets and puts them together', () => {
+it('splits secrets into shares and reconstructs them', () => {
   const schema = z.object({
     secret_hex: hex,
     threshold: z.number(),
@@ -92,7 +92,7 @@ it('draws the masks that NumPy draws', () => {
   }
 });
 
-it('rounds to integers and back', () => {
+it('quantises to integers and back', () => {
   const schema = z.object({
     dtype,
     clipping_range: z.number(),
@@ -170,7 +170,7 @@ describe.each(rounds)('%s', (name) => {
   );
   const sharesOf = (id: string) => expectDefined(shares.get(id), id);
 
-  it('shares seed and key', () => {
+  it('creates the reference shares of the seed and the key', () => {
     for (const [index, id] of ids.entries()) {
       expect(sharesOf(id).ofSeed[index]).toEqual(client(id).rd_seed_share_kept_hex);
       expect(sharesOf(id).ofKey[index]).toEqual(client(id).sk1_share_kept_hex);

@@ -85,7 +85,7 @@ describe.each(names)('tokenizer %s', (name) => {
       expect(tokenizer.encode(text, { addSpecialTokens: true }).ids, text).toEqual(special);
   });
 
-  it('gives the text back as the reference does', () => {
+  it('decodes the text as the reference does', () => {
     for (const { ids: plain, ids_special: special = plain, decoded, decoded_skip_special: skipped } of golden.cases) {
       expect(tokenizer.decode(plain, { keepSpecial: true })).toBe(decoded);
       expect(tokenizer.decode(special)).toBe(skipped ?? tokenizer.decode(plain));
@@ -102,7 +102,7 @@ describe.each(withPairs)('pairs of tokenizer $name', ({ golden }) => {
   const encode = ({ a, b, max_length: maxTokens, strategy }: z.infer<typeof pairSchema>) =>
     tokenizer.encodePair(a, b, { maxTokens, cut: cuts[strategy] });
 
-  it.each(golden.pairs.filter((pair) => pair.error === undefined))('cuts to $max_length by $strategy', (pair) => {
+  it.each(golden.pairs.filter((pair) => pair.error === undefined))('truncates to $max_length by $strategy', (pair) => {
     const length = (pair.attention_mask ?? []).reduce((sum, value) => sum + value, 0);
     const encoded = encode(pair);
     expect(encoded.ids).toEqual(pair.ids?.slice(0, length));
