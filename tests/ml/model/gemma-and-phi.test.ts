@@ -40,24 +40,21 @@ it('fills the partial configuration of a multimodal Gemma with the defaults of t
   });
 });
 
-it.each(['language_model.model.', 'model.language_model.'])(
-  'finds the text model of a multimodal Gemma under %s',
-  async (prefix) => {
-    const folder = temporaryFolder();
-    const own = floatTensors(readSafetensorsFile(fixture('models', 'gemma3', 'model.safetensors')));
-    const tensors = new Map([...own].map(([name, tensor]) => [name.replace(/^model\./, prefix), tensor]));
-    tensors.set('vision_tower.vision_model.post_layernorm.bias', { shape: [2], values: new Float32Array(2) });
-    await writeSafetensorsFile(join(folder, 'model.safetensors'), tensors);
-    const config = { model_type: 'gemma3', text_config: json('models', 'gemma3', 'config.json') };
-    writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
-    const { weights } = openCheckpoint(folder);
-    const found = [...weights.tensors.values()].map(
-      ({ name, shape }) => [name, { shape, values: weights.read(name) }] as const,
-    );
-    expect(new Map(found)).toEqual(own);
-    weights.close();
-  },
-);
+it.each(['language_model.model.', 'model.language_model.'])('finds Gemma’s text model under %s', async (prefix) => {
+  const folder = temporaryFolder();
+  const own = floatTensors(readSafetensorsFile(fixture('models', 'gemma3', 'model.safetensors')));
+  const tensors = new Map([...own].map(([name, tensor]) => [name.replace(/^model\./, prefix), tensor]));
+  tensors.set('vision_tower.vision_model.post_layernorm.bias', { shape: [2], values: new Float32Array(2) });
+  await writeSafetensorsFile(join(folder, 'model.safetensors'), tensors);
+  const config = { model_type: 'gemma3', text_config: json('models', 'gemma3', 'config.json') };
+  writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
+  const { weights } = openCheckpoint(folder);
+  const found = [...weights.tensors.values()].map(
+    ({ name, shape }) => [name, { shape, values: weights.read(name) }] as const,
+  );
+  expect(new Map(found)).toEqual(own);
+  weights.close();
+});
 
 it('allows only the image token to have no embedding', () => {
   const folder = temporaryFolder();

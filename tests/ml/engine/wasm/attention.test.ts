@@ -90,17 +90,14 @@ it.each<[string, Case]>([
     },
   ],
   ['scores that are far apart', { band: allKeys, queries: 132, most: 8 }],
-])(
-  'computes attention over %s as the reference does, with the same bits on any number of threads',
-  async (_, given) => {
-    const { program, inputs } = attentionProgram(given);
-    const tolerance = given.queries + (given.prefix ?? 0) < 256 ? 2e-5 : 2e-4;
-    const wanted = await (await new ReferenceExecutor(noWeights).compile(program)).run(inputs);
-    const found = await (await alone.compile(program)).run(inputs);
-    const [result = [], wantedResult = []] = [found, wanted].map(({ outputs }) => outputs.get('result'));
-    expect(relativeDistance(Float32Array.from(result), Float32Array.from(wantedResult))).toBeLessThan(tolerance);
-    expect(relativeDistance(found.gradients, wanted.gradients)).toBeLessThan(tolerance);
-    const again = await (await together.compile(program)).run(inputs);
-    expect(relativeDistance(again.gradients, found.gradients)).toBe(0);
-  },
-);
+])('matches the reference for %s, with the same bits on any number of threads', async (_, given) => {
+  const { program, inputs } = attentionProgram(given);
+  const tolerance = given.queries + (given.prefix ?? 0) < 256 ? 2e-5 : 2e-4;
+  const wanted = await (await new ReferenceExecutor(noWeights).compile(program)).run(inputs);
+  const found = await (await alone.compile(program)).run(inputs);
+  const [result = [], wantedResult = []] = [found, wanted].map(({ outputs }) => outputs.get('result'));
+  expect(relativeDistance(Float32Array.from(result), Float32Array.from(wantedResult))).toBeLessThan(tolerance);
+  expect(relativeDistance(found.gradients, wanted.gradients)).toBeLessThan(tolerance);
+  const again = await (await together.compile(program)).run(inputs);
+  expect(relativeDistance(again.gradients, found.gradients)).toBe(0);
+});

@@ -190,19 +190,16 @@ it('draws the same dropout mask as the other executors, also across several task
   expect(relativeDistance(await maskOf(opened(noWeights, 2)), await maskOf(new ReferenceExecutor(noWeights)))).toBe(0);
 });
 
-it.each(['exp', 'sigmoid', 'tanh', 'erf'] as const)(
-  '%s is accurate to a millionth, also for extreme inputs',
-  async (kind) => {
-    const x = Float32Array.of(Number.NaN, -1e9, -Infinity, ...numbers(2000).map((value) => 640 * value ** 3));
-    const curveOf = async (executor: Executor, at: Float32Array): Promise<Float32Array> =>
-      await computed(executor, at, (op, graph) => op[kind](graph.input('x', [at.length])));
-    const [none, ...found] = await curveOf(opened(noWeights), x);
-    const wanted = await curveOf(new ReferenceExecutor(noWeights), x.slice(1));
-    expect(none).toBeNaN();
-    const errors = wanted.map((value, i) => Math.abs(value - (found[i] ?? Number.NaN)) / Math.max(1, value));
-    expect(Math.max(...errors)).toBeLessThan(1e-6);
-  },
-);
+it.each(['exp', 'sigmoid', 'tanh', 'erf'] as const)('%s is within 1e-6, even for extreme inputs', async (kind) => {
+  const x = Float32Array.of(Number.NaN, -1e9, -Infinity, ...numbers(2000).map((value) => 640 * value ** 3));
+  const curveOf = async (executor: Executor, at: Float32Array): Promise<Float32Array> =>
+    await computed(executor, at, (op, graph) => op[kind](graph.input('x', [at.length])));
+  const [none, ...found] = await curveOf(opened(noWeights), x);
+  const wanted = await curveOf(new ReferenceExecutor(noWeights), x.slice(1));
+  expect(none).toBeNaN();
+  const errors = wanted.map((value, i) => Math.abs(value - (found[i] ?? Number.NaN)) / Math.max(1, value));
+  expect(Math.max(...errors)).toBeLessThan(1e-6);
+});
 
 it('reports a program that needs more than the maximum memory', async () => {
   const huge = computed(opened(noWeights), numbers(1), (op, graph) =>

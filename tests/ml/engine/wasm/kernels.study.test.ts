@@ -22,15 +22,12 @@ const graphs = isSoak ? 400 : 12;
 const executor = new WasmExecutor(noWeights, { threads: 2 });
 afterAll(async () => await executor.dispose());
 
-it.each(Array.from({ length: graphs }, (_, seed) => seed))(
-  'computes random graph %i with wide rows correctly',
-  async (seed) => {
-    const { program, inputs } = operatorProgram(randomGraph(seed, 14, wideSizes));
-    const wanted = await (await new ReferenceExecutor(noWeights).compile(program)).run(inputs);
-    const found = await (await executor.compile(program)).run(inputs);
-    expect(relativeDistance(found.gradients, wanted.gradients)).toBeLessThan(1e-4);
-  },
-);
+it.each(Array.from({ length: graphs }, (_, seed) => seed))('random graph %i with wide rows is right', async (seed) => {
+  const { program, inputs } = operatorProgram(randomGraph(seed, 14, wideSizes));
+  const wanted = await (await new ReferenceExecutor(noWeights).compile(program)).run(inputs);
+  const found = await (await executor.compile(program)).run(inputs);
+  expect(relativeDistance(found.gradients, wanted.gradients)).toBeLessThan(1e-4);
+});
 
 it('computes logarithms over the whole float32 range', async () => {
   const edges = [0, -0, -1, Infinity, -Infinity, Number.NaN, 1, 1e-45, 1e-40, 3.4e38];
@@ -61,25 +58,12 @@ it.each([
 
 const hasAvx2 = existsSync('/proc/cpuinfo') && readFileSync('/proc/cpuinfo', 'utf8').includes(' avx2');
 
-it.runIf(hasAvx2).each(['forward', 'backward'] as const)(
-  'V8 revectorises the %s softmax to 256-bit instructions',
-  async (pass) => {
-    const text = softmaxKernel({ kind: 'softmax', pass });
-    const features = { threads: true, relaxed_simd: true, multi_memory: true };
-    const { buffer } = (await wabt()).parseWat('softmax', text, features).toBinary({});
-    const flags = [
-      '--experimental-wasm-revectorize',
-      '--no-liftoff',
-      '--no-wasm-lazy-compilation',
-      '--print-wasm-code',
-    ];
-    const compiling = `new WebAssembly.Module(Uint8Array.of(${buffer.join()}))`;
-    const { stdout } = await promisify(execFile)(process.execPath, [
-      ...flags,
-      '--input-type=commonjs',
-      '-e',
-      compiling,
-    ]);
-    expect(new Set(stdout.match(/(?<=vfmadd\d+ps )[xy]mm/g))).toEqual(new Set(['ymm']));
-  },
-);
+it.runIf(hasAvx2).each(['forward', 'backward'] as const)('V8 revectorises the %s softmax', async (pass) => {
+  const text = softmaxKernel({ kind: 'softmax', pass });
+  const features = { threads: true, relaxed_simd: true, multi_memory: true };
+  const { buffer } = (await wabt()).parseWat('softmax', text, features).toBinary({});
+  const flags = ['--experimental-wasm-revectorize', '--no-liftoff', '--no-wasm-lazy-compilation', '--print-wasm-code'];
+  const compiling = `new WebAssembly.Module(Uint8Array.of(${buffer.join()}))`;
+  const { stdout } = await promisify(execFile)(process.execPath, [...flags, '--input-type=commonjs', '-e', compiling]);
+  expect(new Set(stdout.match(/(?<=vfmadd\d+ps )[xy]mm/g))).toEqual(new Set(['ymm']));
+});

@@ -109,23 +109,20 @@ describe('the rows of a file', () => {
   }
   const well = { text: 'Well.', spans: [] };
 
-  it.each([Infinity, 0])(
-    'keep their spans through redaction, with %d characters held in memory',
-    async (maxCharacters) => {
-      const text = 'Dr. Okafor saw Me\u0301nie\u0300re on 3 May 2024, and asthma.';
-      const spans = [span(15, 24), span(text.length - 7, text.length - 1)];
-      const { examples, readAgain } = await load([{ text, spans }, well], { masks: 'words', maxCharacters });
-      const example = examples.train.find(({ row }) => row === 0);
-      let masked = example?.first ?? '';
-      for await (const { row, first } of readAgain?.() ?? []) if (row === 0) masked = first;
-      expect(masked).not.toMatch(/Okafor|May/);
-      expect(example?.annotations?.map(({ start, end }) => masked.slice(start, end))).toEqual([
-        'Me\u0301nie\u0300re',
-        'asthma',
-      ]);
-      expect(examples.train).toHaveLength(2);
-    },
-  );
+  it.each([Infinity, 0])('keep their spans through redaction, with %d characters held', async (maxCharacters) => {
+    const text = 'Dr. Okafor saw Me\u0301nie\u0300re on 3 May 2024, and asthma.';
+    const spans = [span(15, 24), span(text.length - 7, text.length - 1)];
+    const { examples, readAgain } = await load([{ text, spans }, well], { masks: 'words', maxCharacters });
+    const example = examples.train.find(({ row }) => row === 0);
+    let masked = example?.first ?? '';
+    for await (const { row, first } of readAgain?.() ?? []) if (row === 0) masked = first;
+    expect(masked).not.toMatch(/Okafor|May/);
+    expect(example?.annotations?.map(({ start, end }) => masked.slice(start, end))).toEqual([
+      'Me\u0301nie\u0300re',
+      'asthma',
+    ]);
+    expect(examples.train).toHaveLength(2);
+  });
 
   it('are reported by number if a span is invalid or was changed', async () => {
     await expect(load([well, { text: 'flu', spans: [span(0, 9)] }])).rejects.toThrow(
