@@ -45,7 +45,7 @@ function change(folder: string, from: string, to: string): void {
 }
 
 describe('cloister audit verify', () => {
-  it('says in one sentence that a log is whole, and what it cannot know', async () => {
+  it('reports an intact log, and says that truncation and rollback were not checked', async () => {
     const folder = await threeEvents();
     const { exitCode, text } = await run(folder, 'verify');
     expect(exitCode).toBe(0);
@@ -62,7 +62,7 @@ describe('cloister audit verify', () => {
     });
   });
 
-  it('names the first entry that was changed, and ends with 3', async () => {
+  it('names the first modified entry, and exits with 3', async () => {
     const folder = await threeEvents();
     change(folder, '"id":"run-2"', '"id":"run-9"');
     const { exitCode, text } = await run(folder, 'verify');
@@ -80,7 +80,7 @@ describe('cloister audit verify', () => {
     });
   });
 
-  it('finds a cut end with a deposited head, and not without', async () => {
+  it('detects a truncated log only if it is given a saved head', async () => {
     const folder = await threeEvents();
     const head = join(temporaryFolder(), 'head.json');
     expect(await json(folder, 'head', '--out', head)).toMatchObject({ exitCode: 0, out: head, head: { index: 6 } });
@@ -99,7 +99,7 @@ describe('cloister audit verify', () => {
     expect(text).toMatch(/^Entry 5 is missing: the log ends before the saved head\./);
   });
 
-  it('refuses what is no log and no head, with what to do', async () => {
+  it('refuses a missing log, an invalid head and invalid flags', async () => {
     const folder = await threeEvents();
     const root = temporaryFolder();
     const head = join(root, 'head.json');
@@ -120,7 +120,7 @@ describe('cloister audit verify', () => {
     expect(await refused('show', '--from', 'x')).toMatchObject({ exitCode: 2, code: 'option-invalid' });
   });
 
-  it('looks in the data folder when it is not told where, as a program of its own', async () => {
+  it('defaults to the log in the data folder, and creates none if it is missing', async () => {
     const root = temporaryFolder();
     const context = { ...fakeContext(), dataRoot: root };
     await writeChain(join(root, 'ledger'), 1);
@@ -141,7 +141,7 @@ it('cloister audit overwrites no file: neither an older head nor an export', asy
   expect(readFileSync(out, 'utf8')).toBe('kept');
 });
 
-it('cloister audit retain removes what is older than is kept, once it is told to', async () => {
+it('cloister audit retain removes entries older than the retention period, but only with --yes', async () => {
   const folder = join(temporaryFolder(), 'ledger');
   const chain = await openAuditChain(folder, { nowMs: () => Date.UTC(2001, 0, 1), segmentBytes: 4096 });
   for (let number = 1; number < 40; number++) await chain.append(event(number));
@@ -173,7 +173,7 @@ describe('cloister audit show', () => {
     ]);
   });
 
-  it('goes from where it is told', async () => {
+  it('starts at the entry given by --from', async () => {
     const folder = await threeEvents();
     expect(await json(folder, 'show', '--from', '3', '--limit', '2')).toMatchObject({
       entries: [
@@ -186,7 +186,7 @@ describe('cloister audit show', () => {
 });
 
 describe('cloister audit head', () => {
-  it('signs nothing of a log that is broken, or without its key', async () => {
+  it('refuses to sign a broken log, or to sign without the device key', async () => {
     const folder = await threeEvents();
     const out = join(temporaryFolder(), 'head.json');
     expect((await run(folder, 'head')).text).toMatch(/^Signed the audit log up to entry 6 \(/);
@@ -199,7 +199,7 @@ describe('cloister audit head', () => {
 });
 
 describe('cloister audit export', () => {
-  it('writes FHIR, or the form of the log, one entry a line', async () => {
+  it('writes FHIR or the log’s own JSON format, one entry per line', async () => {
     const folder = await threeEvents();
     const out = join(temporaryFolder(), 'audit.ndjson');
     expect(await json(folder, 'export', '--fhir', '--out', out)).toMatchObject({ exitCode: 0, entries: 6, out });
@@ -224,7 +224,7 @@ describe('cloister audit export', () => {
     ).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
-  it('exports nothing of a broken log, and leaves nothing half', async () => {
+  it('refuses to export a broken log, and leaves no partial file', async () => {
     const folder = await threeEvents();
     const root = temporaryFolder();
     expect(await json(folder, 'export', '--fhir')).toMatchObject({ exitCode: 2, code: 'option-invalid' });

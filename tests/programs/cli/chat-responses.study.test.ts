@@ -51,14 +51,14 @@ it.each([
   expect(await train(`--task chat --epochs 1 --data ${chatFixture(file)}${flags}`)).toEqual(expected);
 });
 
-it('gives every hospital of a simulation the prompt that the rows call for', async () => {
+it('enables the thinking prompt in a simulation whose rows contain reasoning', async () => {
   const { folder, run } = await setUp(true);
   const how = '--model tiny --hospitals 2 --rounds 1 --epochs 1 --answers 0 --out one';
   resultOf(await run(`simulate --task chat --data ${chatFixture('thinking.jsonl')} ${how}`));
   expect(JSON.parse(readFileSync(join(folder, 'one/plan.json'), 'utf8'))).toMatchObject({ data: { thinking: true } });
 });
 
-it('asks a model that was trained to reason with its reasoning open', async () => {
+it('starts the response of a model that was trained on reasoning with <think>', async () => {
   const { folder, train } = await setUp(true);
   await train(
     `--task chat --data ${chatFixture('thinking.jsonl')} --targets all --epochs 12 --batch 4 --learning-rate 0.02`,
@@ -93,7 +93,7 @@ it.each([...responses, ['thinking.jsonl', 30, /^<think>\nThe chart names one dru
   },
 );
 
-it.each(responses)('reads %s alike from the file and from the vault', async (file, rows, response) => {
+it.each(responses)('reads %s the same from the file and from the vault', async (file, rows, response) => {
   const path = chatFixture(file);
   const columns = { task: 'chat', text: 'conversation', answer: 'completion' } as const;
   const { examples } = await loadDataset({ path, ...columns, split: '80/10/10', seed: 1, masks: 'words' });

@@ -52,7 +52,7 @@ async function readInApp(folder: string) {
   return await mistakesOf(opened, { id: 'one', from: 'run' }, { readRows, log }, new AbortController().signal);
 }
 
-it('learns every answer of a conversation, says what it adds, and goes on from there', async () => {
+it('learns every response of a conversation, flags unsupported claims, and continues training with --from', async () => {
   const { folder, run, words } = await setUp();
   const how = '--model tiny --targets all --epochs 12 --batch 4 --learning-rate 0.02 --system Briefly. --out one';
   const { test } = resultOf(await run(`train --task chat ${how}`));
@@ -132,14 +132,17 @@ it.each([
   },
 );
 
-it.each(['chat', 'pretraining --max-tokens 24'])('counts the same tokens of %s behind a cut', async (task) => {
-  const { run } = await setUp();
-  const firstLoss = async (flags: string) => {
-    const { events } = await run(`train --task ${task} --model tiny --epochs 1 --batch 24 --answers 0 ${flags}`);
-    return events.find((event) => event.kind === 'step')?.loss ?? Number.NaN;
-  };
-  expect(await firstLoss('--cut 1 --out cut')).toBeCloseTo(await firstLoss('--out whole'), 2);
-});
+it.each(['chat', 'pretraining --max-tokens 24'])(
+  'computes the same first loss for %s with and without --cut',
+  async (task) => {
+    const { run } = await setUp();
+    const firstLoss = async (flags: string) => {
+      const { events } = await run(`train --task ${task} --model tiny --epochs 1 --batch 24 --answers 0 ${flags}`);
+      return events.find((event) => event.kind === 'step')?.loss ?? Number.NaN;
+    };
+    expect(await firstLoss('--cut 1 --out cut')).toBeCloseTo(await firstLoss('--out whole'), 2);
+  },
+);
 
 it('learns both responses of a conversation in a split study', async () => {
   const { folder, run } = await setUp();

@@ -119,7 +119,7 @@ it.each([
   expect(existsSync(join(folder, 'all'))).toBe(false);
 });
 
-it('keeps its version of a dataset, starts again after a withdrawal, and ends with an erasure', async () => {
+it('stays on its dataset version, restarts after a withdrawal, and fails once the dataset is erased', async () => {
   const site = await Site.create();
   const { folder, compare } = await workplace(site.home);
   writePassphrase(folder);

@@ -154,14 +154,14 @@ it.each<[string, () => string, object, object | null]>([
     fhir,
     { refused: 0 },
   ],
-])('proposes a reading of %s, and applies it after one flag', async (_, file, answers, counts) => {
+])('proposes how to read consent from %s, and applies that with --accept-consent', async (_, file, answers, counts) => {
   const site = await hospital(answers);
   await expect(site.import(file())).rejects.toThrow(/left out: 6 of 30[^]*add --accept-consent/);
   expect(await site.import(file(), accept)).toContain('6 without consent');
   expect(await site.state()).toMatchObject({ stored: permitted, inUse: permitted, counts });
 });
 
-it('confirms a reading at an addition, and applies it to the next one unattended', async () => {
+it('asks to confirm how consent is read when a file is added, and applies that to the next file unattended', async () => {
   const site = await hospital();
   await site.import(column('consent', 'yes', 'yes'));
   const next = table((at) => ({ consent: at < 5 ? 'withdrawn' : at === 5 ? '' : 'yes' }));
@@ -173,7 +173,7 @@ it('confirms a reading at an addition, and applies it to the next one unattended
   expect((await site.state()).inUse).toEqual(range(7, 30));
 });
 
-it('reads the user’s own values, names a new one, and stops if the column vanishes', async () => {
+it('reads custom consent values, reports an unknown one, and stops if the column is missing', async () => {
   const site = await hospital();
   const first = column('status', 'B, by post', 'A');
   await expect(site.import(first, '--consent-column', 'staus')).rejects.toThrow('no column “staus”');
@@ -228,7 +228,7 @@ it('takes a stored row without a patient ID out of use when its own cell changes
   expect((await site.state()).inUse).toEqual(permitted);
 });
 
-it('applies lists, unless they are doubtful', async () => {
+it('applies opt-out lists and keep lists, unless they are implausible', async () => {
   const site = await hospital();
   const staying = list(permitted.map((at) => `${idOf(at)},`));
   await expect(site.import(table(), '--opt-out-list', staying)).rejects.toThrow('24 of the 30 patients');
@@ -260,7 +260,7 @@ it.each([
   },
 );
 
-it('keeps the patients of a clinical column, and remembers a column that was dismissed', async () => {
+it('does not take a clinical column for consent, and remembers a column dismissed with --not-consent', async () => {
   const site = await hospital();
   await site.import(column('consent_to_surgery', 'no', 'yes'));
   await site.add(column('consent', 'no', 'yes'), '--not-consent', 'consent');

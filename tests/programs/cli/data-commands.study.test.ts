@@ -55,14 +55,14 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('a steward', () => {
-  it('makes the store with the first record, behind the passphrase', async () => {
+  it('creates the passphrase-protected vault with the first record', async () => {
     const words = ['record', 'add', '--from', write('first.json', pilotStudy)];
     expect((await cloister(words, at, 'new-home')).exitCode).toBe(0);
     const status = await cloister(['vault', 'status'], at, 'new-home');
     expect(status.last).toMatchObject({ protection: 'passphrase' });
   });
 
-  it('records what permits, imports by answers, and is told whether the dataset may be used', async () => {
+  it('records a study and its approval, imports with an answers file, and checks whether the dataset may be used', async () => {
     const study = write('study.json', pilotStudy);
     expect((await cloister(['record', 'add', '--from', study])).exitCode).toBe(0);
     const approval = { ...pilotApproval, validUntil: '2027-03-31' };
@@ -130,7 +130,7 @@ describe('a steward', () => {
     expect((await cloister(['dataset', 'remove', 'asked'])).exitCode).toBe(0);
   });
 
-  it('lists, describes and verifies datasets without a word of their rows', async () => {
+  it('lists, describes and verifies datasets without printing their rows', async () => {
     expect(await printed('dataset', 'list')).toMatch(
       /\nquestions version 1 {2}Questions {2}\d+ rows {2}4 of 4 columns\n$/,
     );
@@ -144,7 +144,7 @@ describe('a steward', () => {
     expect([missing.exitCode, missing.last?.['code']]).toEqual([2, 'dataset-missing']);
   });
 
-  it('imports rows without answers, to be labelled, and says what a model labelled', async () => {
+  it('imports unlabelled rows for labelling, and marks a model-labelled dataset as such', async () => {
     prepareStore(file('unlabelled'));
     const run = async (...words: readonly string[]) => await cloister(words, at, 'unlabelled');
     const answers = questionAnswers({ permission: { when: 'later' } });
@@ -168,7 +168,7 @@ describe('a steward', () => {
     expect(iso.record_header).toMatchObject({ schema_version: 'ISO-27560-2023', record_id: 'questions-v1-pilot' });
   });
 
-  it('takes a person out by a key that no other program sees, with a certificate that anybody can check', async () => {
+  it('withdraws a patient by an ID read from a file, and gets a certificate that anybody can verify', async () => {
     const [key = ''] = shortRows(60)[3]?.split(',') ?? [];
     const keys = write('keys.txt', `${key}\nnobody-has-this\n`);
     const asked = await cloister(['consent', 'withdraw', '--keys', keys]);

@@ -77,7 +77,7 @@ it('records a later consent, and shows both decisions with the runs that used th
   );
 });
 
-it('asks for the kind of an ID that two declared numberings have', async () => {
+it('requires --id-kind for an ID that occurs in two declared numbering schemes', async () => {
   const { site, consent, inUse } = await commandLine();
   await site.import('trial');
   expect((await consent('id-kind trial-ids --dataset trial --yes')).exitCode).toBe(0);

@@ -43,7 +43,7 @@ it.each([
   [{ method: 'split' }, false],
   [{ aggregate: 'median' }, false],
   [{ batch: '8' }, false],
-])('keeps the mode of %j, and says if secure aggregation gives way', (flags, isOn) => {
+])('keeps the mode of %j, and says so if that turns secure aggregation off', (flags, isOn) => {
   const options = parse({ demo: true, ...flags });
   const { together, batch } = parse(flags);
   expect(options).toMatchObject({ together, batch, sample: 'letters', model: 'minilm-notes', channel: 'pad' });
@@ -51,7 +51,7 @@ it.each([
   expect(options.demoDefaults?.notes.join()).toMatch(isOn ? /^$/ : /^Secure aggregation is off: \S/);
 });
 
-it('gives way to the user’s sample, model and channel, and to the linear extractor', () => {
+it('lets the user’s sample, model and channel, and the linear extractor, override the demo defaults', () => {
   const own = { sample: 'pairs', model: 'minilm-med', channel: 'keystream' };
   const notes = [expect.stringContaining('One-time pads are off')];
   expect(parse({ demo: true, ...own })).toMatchObject({ ...own, demoDefaults: { notes } });

@@ -65,7 +65,7 @@ async function doctorProcess(environment: Readonly<Record<string, string>>, ...a
 }
 
 describe('cloister doctor', () => {
-  it('prints every check with its reason, and what to ask for where something is to be done', async () => {
+  it('prints every check with its reason, and a help desk request if action is needed', async () => {
     setProxies({});
     const { exitCode, text } = await doctor();
     expect(exitCode).toBe(0);
@@ -91,7 +91,7 @@ describe('cloister doctor', () => {
     expect(line('engine')?.state).toBe('ok');
   });
 
-  it('ends with 2 when something failed, and names it last', async () => {
+  it('exits with 2 if a check failed, and names that check last', async () => {
     setProxies({});
     const { exitCode, text } = await doctor('--server', `ws://127.0.0.1:${await refusingPort()}`);
     expect(exitCode).toBe(2);
@@ -99,14 +99,14 @@ describe('cloister doctor', () => {
     expect(text).toMatch(/\nFailed: Server\. /);
   });
 
-  it('does not ask a server where the proxy that is set cannot be used', async () => {
+  it('skips the server check if the configured proxy is unusable', async () => {
     setProxies({ HTTP_PROXY: 'socks5://127.0.0.1:1' });
     const { exitCode, text } = await doctor('--server', 'ws://127.0.0.1:1', '--json');
     expect(exitCode).toBe(2);
     expect(readResult(text).line('server')).toMatchObject({ state: 'not-checked' });
   });
 
-  it('wraps under its indent on a terminal', async () => {
+  it('wraps lines with a hanging indent on a terminal', async () => {
     setProxies({});
     const context = fakeContext({ isTTY: true });
     await runProgram(['doctor', '--state', temporaryFolder()], context);
@@ -115,7 +115,7 @@ describe('cloister doctor', () => {
     expect(lines.every((line) => /^(ok|warning|FAILED|not checked| {13}\S)/.test(line))).toBe(true);
   });
 
-  it('refuses what is no address with a sentence', async () => {
+  it('refuses an invalid address with an explanation', async () => {
     const { exitCode, stderr } = await doctor('--server', 'study.example.org:7443');
     expect(exitCode).toBe(2);
     expect(stderr).toBe(
@@ -131,8 +131,8 @@ describe('cloister doctor', () => {
   });
 });
 
-describe('cloister doctor behind a proxy that opens TLS', () => {
-  it('goes through it with the authority of the hospital, and names who signs', async () => {
+describe('cloister doctor behind a proxy that inspects TLS', () => {
+  it('connects with the hospital’s CA certificate, and names the issuer', async () => {
     const port = await startTls('server.pem', healthy());
     const proxy = await startProxy();
     const { exitCode, text, line } = await doctorProcess(
@@ -149,7 +149,7 @@ describe('cloister doctor behind a proxy that opens TLS', () => {
     expect(text).not.toMatch(/anna|s3cret/);
   });
 
-  it('knows an authority that IT has put into the system’s store', async () => {
+  it('trusts a CA certificate in the system’s trust store', async () => {
     const port = await startTls('server.pem', healthy());
     // Where Linux looks for that store, as Node reads it.
     const environment = { SSL_CERT_FILE: tlsFile('ca.pem') };
@@ -161,7 +161,7 @@ describe('cloister doctor behind a proxy that opens TLS', () => {
   it.each([
     ['server.pem', '127.0.0.1', 'for a different host name'],
     ['expired.pem', 'localhost', 'expired on Jan  1 00:00:00 2021 GMT'],
-  ])('tells of %s at %s', async (certificate, host, words) => {
+  ])('reports the invalid certificate %s at %s', async (certificate, host, words) => {
     const port = await startTls(certificate, healthy());
     const { exitCode, line } = await doctorProcess(
       { NODE_EXTRA_CA_CERTS: tlsFile('ca.pem') },
@@ -172,7 +172,7 @@ describe('cloister doctor behind a proxy that opens TLS', () => {
     expect(line('tls')).toMatchObject({ state: 'failed', found: expect.stringContaining(words) });
   });
 
-  it('without the authority has failed, and says which certificate to ask for', async () => {
+  it('fails without the CA certificate, and says how to supply it', async () => {
     const port = await startTls('server.pem', healthy(-10 * 60_000));
     const { exitCode, line } = await doctorProcess({}, '--server', `wss://localhost:${port}`);
     expect(exitCode).toBe(2);

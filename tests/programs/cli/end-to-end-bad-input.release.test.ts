@@ -82,19 +82,19 @@ describe('a model that cannot be used is refused:', () => {
     );
   });
 
-  it('an encoder for answers', async () => {
+  it('an encoder for text generation', async () => {
     const flags = ['--data', 'data.csv', '--task', 'generation', '--text', 'chq', '--answer', 'faq'];
     expect(refusalOf(await run('train', ...flags), 'model-unsupported')).toMatch(/needs a generative model/);
   });
 });
 
-describe('an adapter that does not belong is refused:', () => {
-  it('to a model of other sizes', async () => {
+describe('an adapter that does not match is refused:', () => {
+  it('a model of other dimensions', async () => {
     const end = await run('evaluate', ...good, '--adapter', 'calm', '--model', join(golden, 'models/bert'));
     expect(refusalOf(end, 'adapter-mismatch')).toMatch(/does not match this base model/);
   });
 
-  it('to other weights of the same sizes', async () => {
+  it('other weights of the same dimensions', async () => {
     const path = join(copyModel('retrained'), 'model.safetensors');
     const weights = readFileSync(path);
     weights.writeUInt8(weights.readUInt8(weights.length - 1) ^ 1, weights.length - 1);
@@ -103,21 +103,21 @@ describe('an adapter that does not belong is refused:', () => {
     expect(refusalOf(end, 'adapter-mismatch')).toMatch(/trained on different weights/);
   });
 
-  it('to another task', async () => {
+  it('another task', async () => {
     const flags = ['--data', 'data.csv', '--task', 'classification', '--text', 'chq', '--label', 'entails'];
     expect(refusalOf(await run('evaluate', '--adapter', 'calm', ...flags), 'adapter-mismatch')).toMatch(
       /trained for the task pair/,
     );
   });
 
-  it('a folder without one', async () => {
+  it('a folder without an adapter', async () => {
     mkdirSync(join(folder, 'no-adapter'));
     expect(refusalOf(await run('evaluate', ...good, '--adapter', 'no-adapter'), 'adapter-invalid')).toMatch(
       /no-adapter/,
     );
   });
 
-  it('to labels it does not know', async () => {
+  it('labels that it does not know', async () => {
     write('strange.csv', [header, ...shortRows(4), '9,why,what,perhaps', ''].join('\n'));
     const end = await run('evaluate', ...pairFlags('strange.csv'), '--adapter', 'calm', '--part', 'all');
     expect(refusalOf(end, 'label-unknown')).toMatch(/^Row 4 of strange\.csv.* not among the adapter's labels/);
@@ -220,7 +220,7 @@ describe('a run folder that cannot be written is refused:', () => {
     expect(readdirSync(join(folder, 'full'))).toEqual(['notes.txt']);
   });
 
-  it('one with a run, which may be continued', async () => {
+  it('one that holds a run, with the advice to resume it', async () => {
     expect(refusalOf(await simulate(good, '--out', 'calm'), 'run-exists')).toMatch(/--resume calm/);
   });
 
@@ -252,7 +252,7 @@ describe('a disk that is full', () => {
     rmSync(mounted, { recursive: true, force: true });
   });
 
-  it.skipIf(!isMounted)('ends the run, which continues to the same bits when there is room', async () => {
+  it.skipIf(!isMounted)('ends the run, which resumes to a bit-identical adapter once there is space', async () => {
     const out = join(mounted, 'run');
     const end = await simulate(good, '--out', out);
     expect(end).toMatchObject({ exitCode: 2, stderr: '', error: { code: 'disk-full' } });
@@ -265,7 +265,7 @@ describe('a disk that is full', () => {
 });
 
 describe('text that is too long', () => {
-  it('is cut, with a warning that counts it', async () => {
+  it('is truncated, with a warning that gives the count', async () => {
     const long = shortRows(24).map((row) => row.replace(/^([^,]*),/, `$1,${'headache '.repeat(80)}`));
     write('long.csv', [header, ...long.slice(0, 7), ...shortRows(24).slice(7), ''].join('\n'));
     const split = ['--split', 'split.json', '--max-tokens', '64'];
@@ -277,7 +277,7 @@ describe('text that is too long', () => {
   });
 });
 
-describe('what the records say', () => {
+describe('the text of the records', () => {
   it('is in no file of a run and in no line of output', async () => {
     const words = ['Quetzalcoatlus', 'Zwetschgenknoedel', 'Xylophonweide'];
     const rows = shortRows(24).map((row, index) => row.replace(/^([^,]*),/, `$1,${words[index % 3] ?? ''} `));

@@ -14,7 +14,7 @@ import { builtProgram } from '../../support/built-programs.ts';
 
 const answer = 'Rest and drink water.';
 
-it('learns one answer, and writes it', async () => {
+it('learns one response, and generates it', async () => {
   const folder = temporaryFolder();
   await writeRandomModel(join(folder, 'tiny'), tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
   const words = ['fever', 'a cough', 'back pain', 'a cold', 'a headache', 'the flu', 'nausea', 'a sore throat'];

@@ -76,7 +76,7 @@ describe('the program with a model hub', () => {
     );
   });
 
-  it('keeps a download that Ctrl-C stopped, and goes on with it', async () => {
+  it('keeps a download that Ctrl-C stopped, and resumes it', async () => {
     const hub = await startTestHub(files, { holds: 'model.safetensors' });
     const begun = new Promise<void>((done) => {
       hub.behaviour.onBody = (path) => {
@@ -129,7 +129,7 @@ describe('the program with a model hub', () => {
       expect(readFileSync(join(file.parentPath, file.name), 'utf8')).not.toContain('hf_very_secret');
   });
 
-  it('refuses with a sentence what it cannot use', async () => {
+  it('refuses a model that it cannot use, with an explanation', async () => {
     const refuse = async (hub: HubServer, ...words: readonly string[]): Promise<string> => {
       const end = await cloister(add(hub, ...words));
       expect(end.exitCode).toBe(2);

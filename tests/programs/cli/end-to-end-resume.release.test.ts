@@ -74,8 +74,8 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('a simulation on processes that was killed and interrupted, again and again,', () => {
-  it('says how to continue, and ends as an undisturbed one', async () => {
+describe('a multi-process simulation that was killed and interrupted repeatedly', () => {
+  it('says how to resume, and ends with the same result as an uninterrupted one', async () => {
     const resume = ['simulate', '--resume', 'often'];
     await killedAt(
       nth(1, (event) => event.kind === 'started'),
@@ -115,7 +115,7 @@ describe('a simulation on processes that was killed and interrupted, again and a
 });
 
 describe('a training that was killed', () => {
-  it('ends as an undisturbed one', async () => {
+  it('resumes to the same result as an uninterrupted one', async () => {
     const settings = '--epochs 2 --batch 4 --max-tokens 16 --threads 1';
     const short = ['train', ...data, ...settings.split(' '), '--out'];
     const calm = resultOf(await run(...short, 'trained'));
@@ -131,7 +131,7 @@ describe('a training that was killed', () => {
 });
 
 describe('a seed', () => {
-  it('decides the adapter: the same gives the same bytes, another others', async () => {
+  it('determines the adapter: the same seed gives the same bytes, and another seed different ones', async () => {
     const short = ['train', ...data, '--epochs', '1', '--max-tokens', '16', '--threads', '1'];
     resultOf(await run(...short, '--seed', '1', '--out', 'first'));
     resultOf(await run(...short, '--seed', '1', '--out', 'same'));
@@ -186,7 +186,7 @@ describe('resuming', () => {
     expect(resultOf(end).out).toBe('calm');
   });
 
-  it('a run that stopped before its plan was written begins it', async () => {
+  it('a run that stopped before its plan was written starts from the beginning', async () => {
     mkdirSync(join(folder, 'early'));
     writeFileSync(join(folder, 'early/options.json'), readFileSync(join(folder, 'calm/options.json')));
     resultOf(await run('simulate', '--resume', 'early'));

@@ -50,7 +50,7 @@ describe('exit code 2', () => {
     expect(context.stderr.text).toBe('error: This is wrong; do that.\n');
   });
 
-  it('is a refusal of the operating system', async () => {
+  it('is an operating system error, such as a full disk', async () => {
     const context = failing(Object.assign(new Error('ENOSPC: secret'), { code: 'ENOSPC' }));
     expect(await runProgram(['simulate'], context)).toBe(2);
     expect(context.stderr.text).toMatch(/^error: The disk ran out of space while running cloister simulate/);
@@ -76,7 +76,7 @@ describe('exit code 2', () => {
 });
 
 describe('exit code 1', () => {
-  it('is a bug: says how to report it and keeps message and stack to itself', async () => {
+  it('is a bug: says how to report it, and hides the message and the stack', async () => {
     const context = failing(new SyntaxError('Unexpected token in "the patient"'));
     expect(await runProgram(['simulate'], context)).toBe(1);
     expect(context.stderr.text).toMatch(/SyntaxError.*report/);

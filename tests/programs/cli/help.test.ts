@@ -73,7 +73,7 @@ describe('help', () => {
     }
   });
 
-  it('of the program tells the exit codes', async () => {
+  it('of the program lists the exit codes', async () => {
     const context = fakeContext();
     await runProgram(['--help'], context);
     for (const code of ['0', '1', '2', '3', '4', '130'])

@@ -34,7 +34,7 @@ function interruptedContext(behaviour: OnAbort, hasStarted = true) {
 
 describe('the first Ctrl-C', () => {
   it.each<OnAbort>(['throws', 'throws late', 'returns'])(
-    'stops a run that %s on abort and says how to continue',
+    'stops a run that %s on abort and says how to resume',
     async (behaviour) => {
       const context = interruptedContext(behaviour);
       expect(await runProgram(['simulate', '--out', 'runs/my run'], context)).toBe(130);
@@ -58,7 +58,7 @@ describe('the first Ctrl-C', () => {
     expect(context.stderr.text).toMatch(/Run the same command again/);
   });
 
-  it('leaves a run that still finished a success', async () => {
+  it('exits with 0 if the run finishes anyway', async () => {
     expect(await runProgram(['simulate'], interruptedContext('finishes'))).toBe(0);
   });
 
@@ -68,7 +68,7 @@ describe('the first Ctrl-C', () => {
     expect(context.stderr.text).toBe('error: The disk is full.\n');
   });
 
-  it('is the last line of --json, as cancelled', async () => {
+  it('is reported as cancelled in the last line of --json', async () => {
     const context = interruptedContext('throws');
     expect(await runProgram(['simulate', '--json', '--resume', 'runs/a'], context)).toBe(130);
     expect(context.stdout.objects.at(-1)).toEqual({
@@ -79,7 +79,7 @@ describe('the first Ctrl-C', () => {
     });
   });
 
-  it('stops listening when the run is over', async () => {
+  it('removes the signal listeners when the run is over', async () => {
     const context = interruptedContext('throws');
     await runProgram(['simulate'], context);
     expect(context.interrupts.listenerCount('SIGINT') + context.interrupts.listenerCount('SIGTERM')).toBe(0);

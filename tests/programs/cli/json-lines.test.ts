@@ -22,7 +22,7 @@ describe('--json', () => {
     expect(context.stdout.objects).toHaveLength(events.length);
   });
 
-  it('ends with an error line that carries code, sentence and exit code', async () => {
+  it('ends with an error line that has the code, the message and the exit code', async () => {
     const context = fakeContext({
       commands: {
         async *simulate() {
@@ -52,7 +52,7 @@ describe('--json', () => {
     },
   );
 
-  it('calls a bug by that name without its message', async () => {
+  it('reports an unexpected error with the code "bug", and without its message', async () => {
     const context = fakeContext({
       commands: {
         simulate() {

@@ -68,7 +68,7 @@ describe('model add of a hub id', () => {
     ]);
   });
 
-  it('takes its flags, which go before the environment', async () => {
+  it('takes its flags, which override the environment variables', async () => {
     const environment = { HF_TOKEN: 'hf_env', HF_ENDPOINT: 'https://env.example' };
     const fromEnvironment = hubContext(environment);
     await runProgram(['model', 'add', 'hf:org/name'], fromEnvironment);
@@ -98,7 +98,7 @@ describe('model add of a hub id', () => {
     [['hf:org/name', '--mirror', 'http://m.example'], /must begin with https/],
     [['hf:org/name', '--revision', '../x'], /not a valid revision/],
     [['hf:org/name', '--token-file', join(folder, 'none')], /^error: Cannot read an access token from none/],
-  ])('%j is refused before anything is asked', async (words, message) => {
+  ])('%j is refused before the hub is contacted', async (words, message) => {
     const context = hubContext();
     expect(await runProgram(['model', 'add', ...words], context)).toBe(2);
     expect(context.stderr.text).toMatch(message);
@@ -116,7 +116,7 @@ describe('model add of a hub id', () => {
 });
 
 describe('Ctrl-C', () => {
-  it('keeps the download and says how to go on, without the token', async () => {
+  it('keeps the partial download and says how to resume, without printing the token', async () => {
     const context = hubContext({ HF_TOKEN: 'hf_env' }, ({ interrupts }, [, { signal }]) => {
       interrupts.emit('SIGINT');
       signal?.throwIfAborted();
@@ -130,7 +130,7 @@ describe('Ctrl-C', () => {
     expect(context.interrupts.listenerCount('SIGINT')).toBe(0);
   });
 
-  it('adds nothing of a copy', async () => {
+  it('cancels the copy of a local model, and says that it was not added', async () => {
     const context: FakeContext = fakeContext({
       commands: {
         openModels: async () =>
@@ -185,7 +185,7 @@ describe('progress', () => {
     ]);
   });
 
-  it('is a bar on a terminal, one for each phase, closed before a sentence', () => {
+  it('is a bar on a terminal, one for each phase, closed before a message is printed', () => {
     const context = fakeContext({ isTTY: true });
     const presenter = createTransferPresenter(context, false);
     presenter.show({ ...transfer(0), phase: 'checking', totalBytes: 0 });

@@ -4,7 +4,7 @@ import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { fakeContext, fakeModels } from './support/fake-context.ts';
 
 describe('model', () => {
-  it('opens the store of this person', async () => {
+  it('lists the models in the user’s model store', async () => {
     const roots: string[] = [];
     const context = fakeContext({
       commands: {
@@ -23,7 +23,7 @@ describe('model', () => {
     ]);
   });
 
-  it('adds under a name of its own or a given one, and says how to use it', async () => {
+  it('adds a model under its default name or a given one, and says how to use it', async () => {
     const context = fakeContext({ commands: { openModels: async () => fakeModels() } });
     await runProgram(['model', 'add', 'folder'], context);
     await runProgram(['model', 'add', 'folder', '--name', 'mine'], context);

@@ -63,7 +63,7 @@ describe('flags', () => {
     });
   });
 
-  it('tell which options the person gave, and the machine the rest', async () => {
+  it('record which options the user gave, and take defaults such as the thread count from the machine', async () => {
     expect(await run(['simulate', '--rank', '4', '--no-local', '--json'])).toMatchObject({
       given: ['local', 'rank'],
       threads: 6,
@@ -88,7 +88,7 @@ describe('flags', () => {
     );
   });
 
-  it('take --resume bare, and --out beside it', async () => {
+  it('accept --resume without a value, alone or with --out', async () => {
     expect(await run(['train', '--resume'])).toMatchObject({ resume: { kind: 'latest' } });
     expect(await run(['train', '--resume', '--out', 'runs/z'])).toMatchObject({
       resume: { kind: 'folder', path: 'runs/z' },
@@ -102,7 +102,7 @@ it('a flag of bench shielded is not taken for one of bench', async () => {
   expect(context.stderr.text).toContain('there-is-none');
 });
 
-it('names the columns of a file that came without them, as flags to copy', async () => {
+it('lists the columns of a file that was given without column flags, and suggests flags to copy', async () => {
   const path = join(temporaryFolder(), 'letters.csv');
   const rows = Array.from(
     { length: 60 },

@@ -15,7 +15,7 @@ async function pad(...args: readonly string[]) {
 }
 
 describe('cloister pad', () => {
-  it('makes a book, moves one side to a drive and burns the rest', async () => {
+  it('creates a pad book, moves one side to a drive and destroys the other', async () => {
     const root = temporaryFolder();
     const drive = join(root, 'drive');
     mkdirSync(drive);
@@ -31,7 +31,7 @@ describe('cloister pad', () => {
     expect(existsSync(join(book, 'a'))).toBe(false);
   });
 
-  it('refuses with what to do, and keeps what is there', async () => {
+  it('exits with 2 on invalid input, and leaves an existing pad book unchanged', async () => {
     const root = temporaryFolder();
     const book = join(root, 'study');
     await pad('create', book, '--size', '1KB');

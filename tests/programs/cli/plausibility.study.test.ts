@@ -84,7 +84,7 @@ it('evaluate stops too, and predict warns', async () => {
 });
 
 it.each([true, false])(
-  'train lists the labels first, and those of single rows only on a terminal (%s)',
+  'train prints the label counts first, and the labels of single rows only on a terminal (%s)',
   async (isTTY) => {
     const { folder, path, dataRoot, context } = setUp();
     await writeChats(folder);
@@ -134,7 +134,7 @@ it.each([true, false])('an interactive import shows examples and asks (answer: %
   );
 });
 
-it('the wizard and the quick start cannot sign until this very reading is confirmed', async () => {
+it('the wizard and the quick start cannot sign until the current reading of the file is confirmed', async () => {
   const { path, dataRoot } = setUp();
   const data = await openStewardData(dataRoot);
   onTestFinished(() => data.close());
@@ -155,7 +155,7 @@ it('the wizard and the quick start cannot sign until this very reading is confir
   expect(await imports.sign(id)).toMatchObject({ dataset: 'beds' });
 });
 
-it('a stored dataset of an earlier reader opens unchanged, with warnings', async () => {
+it('a dataset that an earlier file reader stored opens unchanged, with warnings', async () => {
   const { path, dataRoot } = setUp();
   const data = await openStewardData(dataRoot);
   onTestFinished(() => data.close());

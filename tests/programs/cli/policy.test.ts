@@ -98,7 +98,7 @@ it('lets the server admit that image on a hospital’s machine, and nothing else
   expect(() => admit()).toThrow(/did not pass attestation/);
 });
 
-it('tells office and hospital beforehand where no evidence of hospitals can be had', async () => {
+it('fails early for the office and the hospital if hospital attestation is not set up as the terms require', async () => {
   const { text } = await policy('--tpm-key', server.key);
   expect(() => expectUsable(terms, 'ws://127.0.0.1:1', text)).toThrow(/--hospital-tpm-key/);
   await expect(hospitalEvidence(terms, {})).rejects.toThrow(/requires each hospital’s machine to pass attestation/);
@@ -112,6 +112,6 @@ it.each([
   [['--tpm-key', server.key, '--sign', '@rules'], /not an unencrypted Ed25519 private key/],
   [['--tpm-key', server.key, '--rules', '@software'], /must not contain measurements/],
   [['--tpm-key', server.key, '--out', '@rules'], /already exists/],
-])('refuses in words (%#)', async (args, sentence) => {
+])('refuses invalid options with a reason (%#)', async (args, sentence) => {
   expect(await policy(...args)).toMatchObject({ exitCode: 2, said: expect.stringMatching(sentence) });
 });

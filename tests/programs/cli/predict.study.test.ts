@@ -77,7 +77,7 @@ beforeAll(async () => {
 }, 120_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('the table', () => {
+describe('the prediction table', () => {
   it('has a line for each row, in their order, with its id, label and probabilities', () => {
     const lines = table('whole.csv');
     expect(Object.keys(lines[0] ?? {})).toEqual(['row', 'id', 'label', 'p(no)', 'p(yes)', 'passage', 'note']);
@@ -88,7 +88,7 @@ describe('the table', () => {
     expect(existsSync(at('whole.csv.unfinished'))).toBe(false);
   });
 
-  it('is of texts that are masked as in training, and says which rows have none', async () => {
+  it('is computed from texts redacted as in training, and marks rows without text', async () => {
     const texts = [note(0, 'Okafor'), ' ', note(0, 'Lindqvist-Brown')];
     const rows = texts.map((text, id) => ({ id, text }));
     const { last } = await predict(write('names.jsonl', rows), 'names.csv');
@@ -99,7 +99,7 @@ describe('the table', () => {
     expect(readFileSync(at('names.csv'), 'utf8')).not.toMatch(/Okafor|Lindqvist/);
   });
 
-  it('names the passage that decided a long text, and refuses one past the limit in its line', async () => {
+  it('names the deciding passage of a long text, and marks a text over the token limit as not answered', async () => {
     const calm = Array.from({ length: 12 }, (_, row) => note(3 * row + 1)).join(' ');
     const texts = [
       `${calm} ${'Confused and agitated at night. '.repeat(20)}${calm}`,
@@ -129,7 +129,7 @@ describe('the table', () => {
     expect(read).toEqual(ids);
   });
 
-  it('counts right answers by a column of true labels, however they are spelt', async () => {
+  it('counts correct predictions against a column of true labels, ignoring case', async () => {
     const rows = ['YES', 'yes', 'no', 'maybe', ''].map((label, id) => ({ id, text: note(id), label }));
     const { last } = await predict(write('truth.jsonl', rows), 'truth.csv', ['--label', 'label']);
     expect(last).toMatchObject({
@@ -142,8 +142,8 @@ describe('the table', () => {
   });
 });
 
-describe('a table that was stopped', () => {
-  it('is kept, is not begun anew unasked, and ends as the same file', async () => {
+describe('an interrupted prediction table', () => {
+  it('is kept, is not overwritten by default, and resumes to the same file', async () => {
     const stopped = await predict(at('new.jsonl'), 'stopped.csv', [], 128);
     expect(stopped).toMatchObject({
       exitCode: 130,
@@ -162,7 +162,7 @@ describe('a table that was stopped', () => {
     expect(readFileSync(at('stopped.csv'))).toEqual(readFileSync(at('whole.csv')));
   });
 
-  it('by a kill ends as the same workbook', async () => {
+  it('resumes to the same workbook after the process is killed', async () => {
     await predict(at('new.jsonl'), 'whole.xlsx');
     const words = [builtProgram('cloister'), ...flagsOf(at('new.jsonl'), 'killed.xlsx', [])];
     const child = spawn(process.execPath, words, {
@@ -179,7 +179,7 @@ describe('a table that was stopped', () => {
   }, 90_000);
 });
 
-describe('refused, with nothing lost', () => {
+describe('refuses, without losing anything,', () => {
   it.each([
     [['--text', 'letter'], 'has no column "letter". Its columns are: id, ward, text, label'],
     [['--id', 'patient'], 'has no column "patient"'],
@@ -196,7 +196,7 @@ describe('refused, with nothing lost', () => {
     expect(existsSync(at('mine.csv.unfinished'))).toBe(false);
   });
 
-  it('a file that is there, unless it is to be replaced', async () => {
+  it('an existing output file, unless --overwrite is given', async () => {
     const data = write('few.jsonl', noteRows(2));
     writeFileSync(at('there.csv'), 'mine');
     expect((await predict(data, 'there.csv', ['--resume'])).last).toMatchObject({ code: 'run-exists' });
@@ -221,7 +221,7 @@ describe('new texts', () => {
     ['alike', noteRows(30), false, false],
     ['german', german, true, false],
     ['long', unlike((row) => note(row).repeat(4)), false, true],
-  ])('are compared with those of the training: %s', async (name, rows, hasOtherWords, hasOtherLength) => {
+  ])('are compared with the training texts: %s', async (name, rows, hasOtherWords, hasOtherLength) => {
     const { last } = await predict(write(`${name}.jsonl`, rows), `${name}.csv`);
     expect(last).toMatchObject({ shift: { hasOtherWords, hasOtherLength } });
   });
@@ -254,7 +254,7 @@ describe('new texts', () => {
     expect((await predict(data, 'short.csv', ['--resume'])).last).toMatchObject({ rows: 400 });
   });
 
-  it('are not, after a training with DP-SGD: its adapter keeps nothing of the texts', async () => {
+  it('are not compared after DP-SGD training, because its adapter has no text profile', async () => {
     await train('private', '--epsilon 8 --adapter head --epochs 1');
     expect(existsSync(at('private/adapter/text-profile.json'))).toBe(false);
     const { last } = await predict(write('private.jsonl', german), 'private.csv', ['--adapter', at('private')]);

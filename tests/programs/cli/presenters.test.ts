@@ -20,7 +20,7 @@ import {
 import { demoWording, isBareDemo } from '../../../src-enclave/programs/cli/demo-wording.ts';
 
 describe('progress', () => {
-  it('counts what hospitals said and estimates the others from the plan', () => {
+  it('uses the step counts that hospitals reported, and estimates the others from the plan', () => {
     const progress = createRunProgress(() => 0);
     progress.observe(startedEvent);
     // north says 6 steps; south is expected to take ceil(64 / 16) · 1 epoch · 2 rounds.
@@ -43,7 +43,7 @@ describe('progress', () => {
     expect(progress.observe(stepEvent({ setting: 'localOnly', step: 1, steps: north }))?.total).toBe(north + south);
   });
 
-  it('counts a step that hospitals take together once', () => {
+  it('counts a synchronous step once for all hospitals', () => {
     const progress = createRunProgress(() => 0);
     const { federation } = samplePlan;
     if (federation === null) throw new TypeError('the sample is of a federation');
@@ -60,7 +60,7 @@ describe('progress', () => {
     });
   });
 
-  it('expects as many steps of hospitals as noise was planned for', () => {
+  it('expects as many steps from each hospital as the DP-SGD plan has', () => {
     const progress = createRunProgress(() => 0);
     const party = { people: 64, noiseMultiplier: 1, sampleRate: 0.5, steps: 20 };
     const parties = { north: party, south: party };
@@ -71,7 +71,7 @@ describe('progress', () => {
     expect(describeEvent(roundWithoutLoss)).toBe('Round 1 of 2: 2 hospitals, 6.2 s');
   });
 
-  it('measures the rate from what it saw, so that a resumed run does not look fast', () => {
+  it('measures the rate from the observed steps only, so that a resumed run does not look fast', () => {
     const clock = { ms: 0 };
     const progress = createRunProgress(() => clock.ms);
     const training = { setting: 'train', hospital: null, steps: 100 } as const;
@@ -86,13 +86,13 @@ describe('progress', () => {
     });
   });
 
-  it('is not moved by other events', () => {
+  it('ignores other events', () => {
     expect(createRunProgress(() => 0).observe(roundEvent)).toBeNull();
   });
 });
 
 describe('plain lines', () => {
-  it('tell what matters at once and steps at most every five seconds', () => {
+  it('report important events at once, and steps at most every five seconds', () => {
     const context = fakeContext();
     const presenter = createPresenter(context, false);
     presenter.show(startedEvent);
@@ -117,7 +117,7 @@ describe('plain lines', () => {
     ]);
   });
 
-  it('compare with the commonest answer as far as the rows tell, and say how few they are', () => {
+  it('compare accuracy with the majority baseline, allowing for uncertainty, and give the row count if it is small', () => {
     const written = (right: number, commonest: number, examples = 60) =>
       describeMetrics({ examples, loss: 0.5, accuracy: right / examples, commonest: commonest / examples });
     // 40 of 60 are right: 54 to 77%.
@@ -134,7 +134,7 @@ describe('plain lines', () => {
     ]);
   });
 
-  it('hold no control characters, whatever a file calls itself', () => {
+  it('contain no control characters, even if a name or a message does', () => {
     const context = fakeContext();
     const presenter = createPresenter(context, false);
     const model = { ...samplePlan.model, name: 'evil\u001B[2J\u0007model' };
@@ -190,7 +190,7 @@ describe('plain lines', () => {
 });
 
 describe('bars on a terminal', () => {
-  it('show title, share, loss, rate and time left, with what matters above them', () => {
+  it('show title, percentage, loss, rate and time left, with important events above them', () => {
     const context = fakeContext({ isTTY: true });
     const presenter = createPresenter(context, false);
     presenter.show(startedEvent);
@@ -262,7 +262,7 @@ describe('the closing table', () => {
     expect(table).not.toMatch(/Report|accuracy/);
   });
 
-  it('says so when federation lost, or made no difference', () => {
+  it('says so when federated training did worse, or made no difference', () => {
     expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.5) })).toContain('Federated training did worse');
     expect(closingTable({ ...resultEvent, federated: sampleMetrics(0.6) })).toContain('no clear difference');
     const hiding = { epsilon: 8, isByPerson: true, rightGuesses: 0.7 };
@@ -271,14 +271,14 @@ describe('the closing table', () => {
     );
   });
 
-  it('speaks of no gain where nothing was learned', () => {
+  it('claims no improvement if the model did not learn', () => {
     const table = closingTable({ ...resultEvent, federated: { ...sampleMetrics(0.7), commonest: 0.7 } });
     expect(table).toContain('The model did not learn: 420 of 600 test rows are correct (70.0%), and');
     expect(table).not.toContain('did better');
   });
 });
 
-describe('the reading of a file, before a run begins', () => {
+describe('the progress of reading a file before a run', () => {
   const read = (isJson: boolean, seconds: number): readonly string[] => {
     const context = fakeContext();
     const line = createReadingLine(context, isJson, 'exports/letters.csv');
@@ -290,7 +290,7 @@ describe('the reading of a file, before a run begins', () => {
     return context.stdout.lines;
   };
 
-  it('is told where it takes long', () => {
+  it('is shown only if reading takes long', () => {
     expect(read(false, 4)).toEqual([]);
     expect(read(false, 12)).toEqual([
       expect.stringMatching(/^Reading letters\.csv: 25%, .* left$/),
@@ -298,7 +298,7 @@ describe('the reading of a file, before a run begins', () => {
     ]);
   });
 
-  it('is never between the events that programs read', () => {
+  it('is not printed with --json', () => {
     expect(read(true, 12)).toEqual([]);
   });
 });

@@ -99,7 +99,7 @@ describe('a run that starts from an earlier adapter', () => {
     expect(late.text).toMatch(/"earlier-adapter-withdrawn".*WC-0001/);
   });
 
-  it('is reached by a withdrawal from its parent’s data, whatever it was trained on itself', async () => {
+  it('is affected by a withdrawal from its parent’s data, whatever it was trained on itself', async () => {
     const site = await openSite();
     await site.train('first', ...(await site.register('letters', wardRows(40))), ...lora);
     const others = await site.register('others', wardRows(40, 'q'));
@@ -124,7 +124,7 @@ describe('a run that starts from an earlier adapter', () => {
     expect(parentOf(site, 'other-WC-0001')).toBe(nameOf(site, 'first-WC-0001'));
   });
 
-  it('is followed in the same way if an earlier release made both runs', async () => {
+  it('is traced to its parent in the same way if an earlier release made both runs', async () => {
     const site = await openSite();
     await site.train('first', ...(await site.register('letters', wardRows(40))), ...lora);
     cpSync(site.at('first/adapter'), site.at('copy'), { recursive: true });
@@ -161,7 +161,7 @@ describe('a run that starts from an earlier adapter', () => {
   });
 });
 
-it('a model with differential privacy leaves with nothing that was computed without noise', async () => {
+it('the export of a model with differential privacy contains nothing that was computed without noise', async () => {
   const site = await openSite();
   const rare = Array.from({ length: 7 }, (_, person) => `x${person},rash ${'fever '.repeat(person + 1)},east\n`).join(
     '',

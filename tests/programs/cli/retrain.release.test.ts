@@ -20,7 +20,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { fakeContext } from './support/fake-context.ts';
 
-it('trains a run again without withdrawn rows, and signs the certificate anew', async () => {
+it('retrains a run without the withdrawn rows, and signs the certificate again', async () => {
   const folder = temporaryFolder();
   const dataRoot = join(folder, 'home');
   const passphraseFile = writePassphrase(folder);

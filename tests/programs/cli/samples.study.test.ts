@@ -43,7 +43,7 @@ describe('--sample', () => {
     expect(parseSimulateOptions(flags, { cores: 1, storeRoot: 'store' })).toMatchObject({ task, partition: { kind } });
   });
 
-  it('letters stay with their hospitals, and their adapter is measured on them', async () => {
+  it('letters are partitioned by hospital, and their adapter is evaluated on them', async () => {
     const trained = resultOf(
       await run(`simulate --sample letters ${quick} --rounds 1 --epochs 1 --batch 64 --no-local --out letters`),
     );
@@ -60,7 +60,7 @@ describe('--sample', () => {
     expect(refusal).toContain('started on a built-in sample');
   });
 
-  it('notes reach the hospitals of a study, and their adapter is measured on them unless another sample is named', async () => {
+  it('notes reach the hospitals of a study, and their adapter is evaluated on them unless another sample is named', async () => {
     const flags = `${quick} --hospitals 2 --channel pad --rounds 1 --epochs 1 --batch 64 --no-local`;
     const { federated } = resultOf(await runCli(wordsOf(`simulate --sample notes ${flags} --out notes`), { folder }));
     expect(planSchema.parse(json('notes', 'plan.json')).data.name).toBe('sample-notes.csv');
@@ -70,7 +70,7 @@ describe('--sample', () => {
   });
 });
 
-describe('a run on the former letters', () => {
+describe('a run on the sample letters of an earlier release', () => {
   it('resumes to the same adapter, which is evaluated on those letters outside its run folder too', async () => {
     const flags = {
       sample: 'letters',
@@ -133,7 +133,7 @@ describe('a run on the former letters', () => {
   });
 });
 
-describe('a run on the former sample', () => {
+describe('a run on a sample that is no longer shipped', () => {
   beforeAll(async () => {
     writeSmallData(folder, { train: 48, validation: 4, test: 8 });
     renameSync(at('data.csv'), at('rqe.csv'));
@@ -148,17 +148,17 @@ describe('a run on the former sample', () => {
     for (const name of ['calm', 'stopped']) asOfFormerSample(at(name));
   });
 
-  it('tells its result again where it had finished', async () => {
+  it('prints its result again if it had finished', async () => {
     expect(resultOf(await run('train --resume calm')).test?.examples).toBe(8);
   });
 
-  it('says which file it needs where it was interrupted, and does not take the pairs of today', async () => {
+  it('names the file that it needs if it was interrupted, and does not substitute a current sample', async () => {
     const message = refusalOf(await run('train --resume stopped --sample letters'), 'sample-gone');
     expect(message).toMatch(/started on rqe\.csv.*with --data/);
   });
 
   it.each(['--data rqe.csv', `${pairFlags('rqe.csv').join(' ')} --split split.json`])(
-    'ends as if nothing had happened with %s',
+    'resumes to the same adapter with %s',
     async (flags) => {
       const copy = `copy-${flags.length}`;
       cpSync(at('stopped'), at(copy), { recursive: true });

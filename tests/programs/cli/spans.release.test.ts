@@ -60,7 +60,7 @@ it.each([
   'simulate --hospitals 2 --method split',
   'train --epsilon 8 --labels Disease,Drug,NAME',
   'train --shielded',
-])('learns by %s', async (way) => {
+])('learns with %s', async (way) => {
   const { run } = await place(60);
   const short = way.startsWith('train') ? '' : ' --rounds 1 --no-local';
   const result = resultOf(await run(`${way}${short} --epochs 2 --out run`));
@@ -70,7 +70,7 @@ it.each([
   expect(test?.byLabel).toHaveLength(3);
 });
 
-it('refuses what needs a head that is fitted first', async () => {
+it('refuses --folds, which needs a linear stage', async () => {
   const { run } = await place(20);
   expect(refusalOf(await run('train --folds 3 --out run'), 'option-invalid')).toContain(
     '--task spans cannot be combined with --folds',

@@ -13,7 +13,7 @@ import { localTime } from '../../../src-enclave/reports/local-time.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-it('a hospital that has left is no hospital that is not connected', async () => {
+it('shows a hospital that has left differently from one that is disconnected', async () => {
   const folder = temporaryFolder();
   const at = '2026-12-22T23:48:31.991Z';
   const cedar = { hospital: 'cedar', isConnected: false, lastHeard: at, progress: { round: 1, step: 8, steps: 8 } };
@@ -40,14 +40,14 @@ it('a hospital that has left is no hospital that is not connected', async () => 
   ]);
 });
 
-it('of few test rows, both models are told beside each other', () => {
+it('gives the correct counts of the federated and the local-only model if there are few test rows', () => {
   const metrics = (right: number) => ({ examples: 10, loss: 0.6, accuracy: right / 10 });
   expect(describeCompared({ together: metrics(6), alone: metrics(5) })).toMatch(
     /^Too few test rows for a reliable result: 6 of 10 correct\. Model trained on this hospital’s data only: 5 of 10 correct\. On similar data/u,
   );
 });
 
-it('a hospital of a split study sends nothing in a round', () => {
+it('says that the server trained, not that an update was sent, in a round of a split study', () => {
   const event = { kind: 'contributed', round: 1, examples: 1, loss: 0.6 } as const;
   const terms = sampleTerms();
   const split = sampleTerms({ recipe: { ...terms.recipe, split: { cut: 3, format: 'fp16', noise: 0 } } });
@@ -55,7 +55,7 @@ it('a hospital of a split study sends nothing in a round', () => {
   expect(describeHospitalEvent(event, split)).toBe('Round 1: the server trained on 1 example from this hospital.');
 });
 
-it('hidden states that left are not called 0 bytes of records', () => {
+it('does not claim that no records were sent if hidden states were', () => {
   expect(describeEgress(25_395, 'all encrypted', false)).toBe('25.4 kB, all encrypted; no records were sent.');
   expect(describeEgress(25_395, 'all encrypted', true)).toMatch(
     /^25\.4 kB, all encrypted\. This includes hidden states, which are as sensitive as the records/u,

@@ -44,7 +44,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('a training on a rare finding', () => {
-  it('says before its first step that the cases are too few, and ends with a baseline', () => {
+  it('warns of too few positives before its first step, and reports a baseline at the end', () => {
     const told = trained.events.findIndex((event) => event.kind === 'warning' && event.code === 'cases-few');
     expect(trained.events[told]).toMatchObject({ note: { args: { count: 10, all: 50, label: 'fever' } } });
     expect(trained.events.slice(0, told).map(({ kind }) => kind)).not.toContain('step');
@@ -54,7 +54,7 @@ describe('a training on a rare finding', () => {
     });
   });
 
-  it('saves nothing that was fitted without noise beside a model with noise', async () => {
+  it('saves no calibration or threshold with a model that was trained with differential privacy', async () => {
     const hidden = await run(`train ${data} --epochs 1 --adapter head --epsilon 8 --out hidden`);
     expect(hidden.events).toContainEqual(expect.objectContaining({ code: 'not-calibrated' }));
     expect(readDecision(at('hidden', 'adapter'))).toBeNull();
@@ -65,7 +65,7 @@ describe('a training on a rare finding', () => {
 });
 
 describe('cloister threshold', () => {
-  it('moves it for the model, the result and the report alike, and back', async () => {
+  it('changes the threshold in the model, the result and the report, and resets it', async () => {
     const before = readFileSync(at('run', 'adapter', 'decision.json'), 'utf8');
     await moveThreshold(at('run', 'adapter'), 50);
     const { test: moved } = await moveThreshold(at('run', 'adapter'), 100);
@@ -82,7 +82,7 @@ describe('cloister threshold', () => {
     expect(resultOf(await run('train --resume run')).test).toEqual(resultOf(trained).test);
   });
 
-  it('moves it to a whole per cent, where the preview equals an evaluation of the held-out rows', async () => {
+  it('sets the threshold to a whole percentage, for which the preview equals an evaluation of the validation set', async () => {
     const { test: moved } = await moveThreshold(at('run', 'adapter'), { threshold: 0.07 });
     expect(moved?.finding).toMatchObject({ threshold: 0.07, movedTo: 0.07 });
     expect(answersOf(moved ?? undefined)).toEqual(
@@ -100,7 +100,7 @@ describe('cloister threshold', () => {
     expect((await moveThreshold(at('run', 'adapter'), null)).test).toEqual(resultOf(trained).test);
   });
 
-  it('moves that of a hospital’s model in a study, with its result', async () => {
+  it('changes the threshold of a hospital’s model in a study, and updates its result', async () => {
     mkdirSync(at('study'));
     cpSync(at('run', 'adapter'), at('study', 'adapter'), { recursive: true });
     const tested = trained.events.findLast((event) => event.kind === 'evaluation');

@@ -66,7 +66,7 @@ describe.runIf(hasGenuineEvidence)('cloister verify, on genuine evidence', () =>
     expect(evidence).toMatchObject({ kind: 'intel-dcap', class: 'hardware', facts: { tcbStatus: 'UpToDate' } });
   });
 
-  it('tells bad evidence from what a policy does not accept by the exit code', async () => {
+  it('exits with 3 for bad evidence, and with 4 for evidence that the policy refuses', async () => {
     expect(await verify(...tdx)).toMatchObject({ exitCode: 3, verdict: 'evidence-bad', code: 'crl-expired' });
     expect(await verify(at('intel-tdx/trustee-tdx-v4-DEBUG.bin'), ...then)).toMatchObject({
       exitCode: 4,
@@ -99,7 +99,7 @@ describe.runIf(hasGenuineEvidence)('cloister verify, on genuine evidence', () =>
     ]).toEqual(['aws-nitro', 'azure-vtpm', 'google-confidential-space', 'tpm2']);
   });
 
-  it('uses a policy only with enough signatures, in its time and in its form', async () => {
+  it('uses a policy only if it has enough signatures, has not expired and is well-formed', async () => {
     const signed = policyFile({}, {}, 2);
     const once = policyFile({}, {}, 1);
     const run = async (file: string, ...more: readonly string[]) =>
@@ -117,7 +117,7 @@ describe.runIf(hasGenuineEvidence)('cloister verify, on genuine evidence', () =>
     expect(refusals.map(({ exitCode, code }) => [exitCode, code])).toEqual(refusals.map(() => [2, 'option-invalid']));
   });
 
-  it('prints the checks in words', async () => {
+  it('prints the checks as readable text', async () => {
     const context = fakeContext();
     expect(await runProgram(['verify', ...tdx, ...then], context)).toBe(0);
     expect(context.stdout.text).toMatch(/^Accepted: intel-dcap \(hardware\)\.\n {2}Manufacturer's root key +verified/);
@@ -142,7 +142,7 @@ describe('cloister verify', () => {
     [[madeUp, '--at', 'yesterday'], '--at must be'],
     [[madeUp, '--report-data', 'xyz'], '--report-data must be'],
     [[madeUp, '--policy-keys', 'x'], '--policy-keys requires --policy'],
-  ])('refuses %j with what to do', async (args, words) => {
+  ])('refuses %j with an explanation', async (args, words) => {
     expect(await verify(...args)).toMatchObject({
       exitCode: 2,
       kind: 'error',
@@ -150,7 +150,7 @@ describe('cloister verify', () => {
     });
   });
 
-  it('takes no document of a maker that does not exist', async () => {
+  it('refuses evidence whose root certificate is not pinned', async () => {
     expect(await verify(madeUp, ...then)).toMatchObject({
       exitCode: 3,
       verdict: 'evidence-bad',

@@ -30,7 +30,7 @@ async function place(rows: number, model: 'built-in' | 'tiny') {
 }
 
 describe('train', () => {
-  it('finds the finding, writes LoRA, and evaluate says the same of what it wrote', async () => {
+  it('detects the finding and saves a LoRA adapter, on which evaluate gives the same result', async () => {
     const { folder, run, planOf } = await place(64, 'built-in');
     const { test } = resultOf(await run('train', '--out run'));
     expect(test).toMatchObject({ auroc: 1, finding: { cases: 4, falseAlarms: 0 } });
@@ -44,7 +44,7 @@ describe('train', () => {
     expect(resultOf(await run('evaluate', '--adapter run --max-tokens 64')).test?.unread).toBeGreaterThan(0.6);
   });
 
-  it('counts words where the model is of no use, and an adapter without their file is refused', async () => {
+  it('relies on word counts if the model is useless, and refuses an adapter whose word head is missing', async () => {
     const { folder, run } = await place(120, 'tiny');
     expect(resultOf(await run('train', '--out run')).test).toMatchObject({ auroc: 1 });
     expect(resultOf(await run('evaluate', '--adapter run')).test).toMatchObject({ auroc: 1 });
@@ -59,14 +59,14 @@ describe('train', () => {
     '--max-tokens 64',
     '--epsilon 8 --person patient --epochs 1',
     '--learning-rate 0.002 --epochs 1',
-  ])('keeps no words with %s', async (flags) => {
+  ])('saves no word head with %s', async (flags) => {
     const { folder, run } = await place(48, 'tiny');
     const { test } = resultOf(await run('train', `${flags} --out run`));
     expect(existsSync(join(folder, 'run/adapter/word_head.safetensors'))).toBe(false);
     expect(test?.unread === undefined).toBe(!flags.includes('max-tokens'));
   });
 
-  it('judges every row once by cross-validation, beside counting words', async () => {
+  it('tests every row once by cross-validation, and compares with the word-count baseline', async () => {
     const { run } = await place(80, 'tiny');
     const { test } = resultOf(await run('train', '--folds 4 --out run'));
     expect(test).toMatchObject({
@@ -96,7 +96,7 @@ describe('train', () => {
 });
 
 describe('simulate', () => {
-  it('fits the head in steps, and finds the finding though few hospitals have cases', async () => {
+  it('fits the head by synchronous training, and detects the finding although few hospitals have positives', async () => {
     const { run, planOf } = await place(80, 'built-in');
     const { federated } = resultOf(
       await run('simulate', '--hospitals 3 --partition dirichlet:0.2 --no-local --out run'),
@@ -105,7 +105,7 @@ describe('simulate', () => {
     expect(federated?.auroc).toBe(1);
   });
 
-  it('ends with the same bits when it is stopped after the linear stage, in the steps, or while a hospital is alone', async () => {
+  it('gives a bit-identical adapter if it is stopped after the linear stage, in fine-tuning or in local-only training', async () => {
     const { folder, run } = await place(60, 'tiny');
     const whole = resultOf(await run('simulate', '--hospitals 3 --out whole'));
     const stops = [

@@ -65,13 +65,13 @@ beforeAll(async () => {
 }, 120_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('learns from the end of letters where nobody chose a length', async () => {
+it('learns from the end of long letters if no token limit was chosen', async () => {
   expect(planOf('run')).toMatchObject({ maxTokens: positions, whole: true, truncated: 0 });
   const end = await runHere(['evaluate', ...data('letters.jsonl'), '--adapter', 'run', '--part', 'all'], folder);
   expect(resultOf(end).test).toMatchObject({ answers: 16, exactMatch: 1 });
 });
 
-it('reads the whole question however short the answer is to be', async () => {
+it('reads the whole prompt, however small --max-new-tokens is', async () => {
   for (const [finding, answer] of findings) {
     const { said, stderr } = await generate(`Case 1. ${letter(16, finding)}`, '--adapter run --max-new-tokens 8');
     // The response names a treatment that the letter does not, which is the only thing to warn of.
@@ -97,13 +97,13 @@ it('keeps the end of a truncated prompt, so the response can still be learned', 
   expect(resultOf(end).test).toMatchObject({ exactMatch: 1 });
 });
 
-it('refuses a question that the model has no room for', async () => {
+it('refuses a prompt that exceeds the model’s context', async () => {
   const { exitCode, said } = await generate(letter(100, 'fever'), '--adapter run');
   expect(exitCode).not.toBe(0);
   expect(JSON.stringify(said)).toMatch(/The prompt has [\d,]+ tokens, but this model accepts at most 288/);
 });
 
-it('cuts nothing that fits a chosen length, though the question takes more than half', async () => {
+it('truncates nothing that fits --max-tokens, even if the prompt takes more than half', async () => {
   await runHere(['train', ...data('letters.jsonl'), ...briefly, '--max-tokens', '224', '--out', 'fits'], folder);
   expect(planOf('fits')).toMatchObject({ maxTokens: 224, truncated: 0 });
 });
@@ -112,12 +112,12 @@ it.each([
   ['steps', 'simulate --hospitals 2 --no-local --together steps --rounds 1'],
   ['split', 'simulate --hospitals 2 --no-local --method split --rounds 1'],
   ['noise', 'train --epsilon 8'],
-])('reads them whole with %s too, at a limit that tells nothing of the rows', async (out, words) => {
+])('reads whole prompts with %s too, at a token limit that does not depend on the rows', async (out, words) => {
   resultOf(await runHere([...words.split(' '), ...data('letters.jsonl'), ...briefly, '--out', out], folder));
   expect(planOf(out)).toMatchObject({ maxTokens: positions, whole: true, truncated: 0 });
 });
 
-it('fixes the limit in the terms of a study', async () => {
+it('records the token limit in the terms of a study', async () => {
   const about = '--title T --office O --purpose P --hospitals ash,birch --server ws://127.0.0.1:7443 --simulated';
   const words = `study pilot ${about} --task generation --model tiny --licence MIT`.split(' ');
   expect((await cliHere(words, folder, join(folder, 'store'))).exitCode).toBe(0);
@@ -125,7 +125,7 @@ it('fixes the limit in the terms of a study', async () => {
   expect(terms.recipe).toMatchObject({ maxTokens: positions, whole: true, truncation: 'middle' });
 });
 
-it('refuses to learn from rows that would nearly all be cut, unless a person chose the length', async () => {
+it('refuses to train if nearly all rows would be truncated, unless --max-tokens is given', async () => {
   writeLetters('long.jsonl', 100);
   const words = ['train', ...data('long.jsonl'), ...briefly, '--out', 'long'];
   expect(refusalOf(await runHere(words, folder), 'data-invalid')).toContain('longer than 384 tokens');
@@ -134,7 +134,7 @@ it('refuses to learn from rows that would nearly all be cut, unless a person cho
   expect(planOf('long')).toMatchObject({ truncated: 16 });
 });
 
-it('reads an adapter of an earlier version as it was trained, with half of its tokens for the question', async () => {
+it('runs an adapter of an earlier release as it was trained, with half of its tokens for the prompt', async () => {
   cpSync(join(folder, 'run', 'adapter'), join(folder, 'old'), { recursive: true });
   const card = join(folder, 'old', 'cloister.json');
   const now = z.record(z.string(), z.unknown()).parse(JSON.parse(readFileSync(card, 'utf8')));
@@ -144,7 +144,7 @@ it('reads an adapter of an earlier version as it was trained, with half of its t
   expect(resultOf(end).test?.exactMatch).toBeLessThanOrEqual(0.5);
 });
 
-it('says so where a model that gives labels reads only the beginning', async () => {
+it('warns if a classifier reads only the beginning of a text', async () => {
   await writeTinyModel(join(folder, 'encoder'));
   const columns = '--data letters.jsonl --task classification --text letter --label summary'.split(' ');
   const training = '--model encoder --epochs 1 --max-tokens 16 --threads 1 --out labels'.split(' ');

@@ -28,11 +28,14 @@ function commandLine(passphraseFile: Content = passphrase) {
   return { folder, home, file, cloister };
 }
 
-it.each(['utf8', 'utf16le', 'utf16be', 'utf32le', 'utf32be'])('reads a typed file in %s with its mark', (encoding) => {
-  expect(typedText(marked('Müller-1\r\n', encoding))).toBe('Müller-1\r\n');
-});
+it.each(['utf8', 'utf16le', 'utf16be', 'utf32le', 'utf32be'])(
+  'reads a text file in %s with a byte order mark',
+  (encoding) => {
+    expect(typedText(marked('Müller-1\r\n', encoding))).toBe('Müller-1\r\n');
+  },
+);
 
-it('says first which keys match nobody, on the terminal, in --json and on the certificate', async () => {
+it('reports unmatched IDs first, on the terminal, in --json and on the certificate', async () => {
   const { folder, home, file, cloister } = commandLine(marked(`${passphrase}\r\n`, 'utf16le'));
   prepareStore(home);
   const keys = ['Ørn-é', 'Иванов-7', ...Array.from({ length: 28 }, (_, at) => `P-${4100 + 37 * at}`)];

@@ -27,13 +27,13 @@ const run = async (hasFailed: boolean, ledger: string, signal = new AbortControl
   for await (const event of followed) expect(event.kind).toBe('status');
 };
 
-it('begins no log where there is none', async () => {
+it('does not create an audit log for a run if there is none', async () => {
   const ledger = join(temporaryFolder(), 'ledger');
   await run(false, ledger);
   expect(existsSync(ledger)).toBe(false);
 });
 
-it('begins the log with the agreement to a study', async () => {
+it('creates the audit log when the hospital joins a study', async () => {
   const ledger = join(temporaryFolder(), 'ledger');
   const agreed = { study: 'pilot', hashes: { terms: 'a'.repeat(64) } };
   await openActivity(ledger, nowMs)('study.joined', 'study', 'pilot', agreed);
@@ -41,7 +41,7 @@ it('begins the log with the agreement to a study', async () => {
   expect(entries.flatMap(({ event }) => event ?? [])).toMatchObject([{ action: 'study.joined', ...agreed }]);
 });
 
-it('says that a run began and how it ended, and hands on what it threw', async () => {
+it('logs the start and the outcome of a run, and rethrows its error', async () => {
   const ledger = join(temporaryFolder(), 'ledger');
   await openAuditLog(ledger, nowMs).append({ action: 'node.set-up', role: 'system', outcome: 'done' });
   await expect(run(true, ledger)).rejects.toThrow('broken');

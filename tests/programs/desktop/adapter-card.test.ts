@@ -19,7 +19,7 @@ const card = (metrics: Metrics, together: { readonly together?: 'steps' } = {}):
     [training()],
   );
 
-it('calls an adapter fit only where enough test rows show that it learned something', () => {
+it('calls an adapter fit for use only if enough test rows show that it learned something', () => {
   const measured = (right: number, examples: number) =>
     card({ examples, loss: 0.5, accuracy: right / examples, commonest: 0.6 });
   expect(measured(180, 200)).not.toContain('Not fit');
@@ -27,7 +27,7 @@ it('calls an adapter fit only where enough test rows show that it learned someth
   expect(measured(124, 200)).toContain('**Not fit for use.** It is unclear whether the model learned anything');
 });
 
-it('says how hospitals became one adapter', () => {
+it('names the aggregation method', () => {
   const metrics = { examples: 200, loss: 0.5, accuracy: 0.9, commonest: 0.6 };
   expect(card(metrics)).toContain('- Aggregation: FedAvg, weighted by number of examples\n');
   expect(card(metrics, { together: 'steps' })).toContain('- Aggregation: synchronous training (FedSGD)');

@@ -41,7 +41,7 @@ function page(change: Partial<StudyTerms>, told: readonly HospitalEvent[] = [], 
   return pageOfStudy(source, { title: 'Wards', language }, 0);
 }
 
-it('says gradients where gradients left, and who could read them', () => {
+it('says whether gradients or adapters were sent, and who could read them', () => {
   expect(page({ steps })).toMatch(/a gradient .* of 4 or more of your rows.* All of this can be read by the server\./i);
   expect(page({ steps }, [], 'de')).toContain('aus 4 oder mehr Ihrer Zeilen');
   expect(page({})).toContain('the adapter that you trained');
@@ -51,7 +51,7 @@ it('says gradients where gradients left, and who could read them', () => {
   );
 });
 
-it('says rows where noise hid rows', () => {
+it('says that differential privacy protects rows if its unit is the row', () => {
   const recipe = { ...sampleTerms().recipe, privacy: { epsilon: 3, delta: 1e-5 } };
   expect(page({ recipe })).toContain('whether a given row was in the data');
 });
@@ -65,7 +65,7 @@ it('gives no count of training rows beside ε, and no ε for a model that builds
   expect(page({ recipe: { ...recipe, from: 'first (0123456789ab)' } })).not.toMatch(/ε \d/);
 });
 
-it('counts the rounds and passes of a hospital that was away whenever a round ended', () => {
+it('counts the rounds and epochs of a hospital whose last update in each round was late', () => {
   const numbers = { loss: 1, learningRate: 1, gradientNorm: 1, tokens: 1, seconds: 0 };
   const answer = (round: number, step: number): HospitalEvent => ({
     kind: 'step',

@@ -65,7 +65,7 @@ const answers: ImportAnswers = {
 };
 
 describe('stored data in the enclave', () => {
-  it('is made with a passphrase, locked, and opened with the same one only', async () => {
+  it('is created with a passphrase, is locked on exit, and unlocks only with the same passphrase', async () => {
     const { vault, datasets, imports, service, folder } = open();
     expect(await vault.status()).toEqual({ state: 'absent', protection: null, isKeystoreAvailable: false });
     expect(await datasets.list()).toEqual([]);
@@ -82,7 +82,7 @@ describe('stored data in the enclave', () => {
     expect((await vault.unlock({ passphrase })).state).toBe('open');
   });
 
-  it('opens by itself behind a keystore, for a study that goes on before anybody has looked', async () => {
+  it('unlocks automatically with a system keystore, so that a study can resume unattended', async () => {
     const keystore = memoryKeystore();
     const { vault, service, folder } = open(undefined, keystore);
     await vault.unlock({ passphrase: null });
@@ -91,7 +91,7 @@ describe('stored data in the enclave', () => {
     await expect(again).rejects.toMatchObject({ code: 'dataset-missing' });
   });
 
-  it('takes a file from its columns to a registered dataset, telling how it goes', async () => {
+  it('imports a file as a registered dataset, and reports its progress', async () => {
     const { vault, datasets, imports, settled, told, folder } = open();
     await vault.unlock({ passphrase });
     const begun = await imports.begin({ path: await letters(folder), isOwned: true });
@@ -147,7 +147,7 @@ describe('stored data in the enclave', () => {
     expect(JSON.stringify(told)).not.toContain('wound');
   });
 
-  it('keeps answers that come at the same time', async () => {
+  it('keeps wizard answers that arrive concurrently', async () => {
     const { vault, imports, folder } = open();
     await vault.unlock({ passphrase });
     const { id } = await imports.begin({ path: await letters(folder), isOwned: false });
@@ -161,7 +161,7 @@ describe('stored data in the enclave', () => {
     expect(view?.answers).toMatchObject({ task: answers.task, permission, minimise: answers.minimise });
   });
 
-  it('says what ended the work, and keeps the answers', async () => {
+  it('reports why an import failed, and keeps the wizard answers', async () => {
     const { vault, imports, settled, folder } = open();
     await vault.unlock({ passphrase });
     const path = await letters(folder);

@@ -20,7 +20,7 @@ import { letterFile, patientOf, writeWordLetters } from '../../support/word-lett
 
 const none = { train: 0, validation: 0, test: 0 };
 
-it('counts a withdrawal before it is done, certifies it, and finds a log that was changed', async () => {
+it('previews the counts of a withdrawal, certifies it, and detects a modified audit log', async () => {
   const folder = temporaryFolder();
   const dataRoot = join(folder, 'data');
   const nowMs = (): number => Date.UTC(2026, 11, 1, 9);
@@ -117,7 +117,7 @@ it('counts a withdrawal before it is done, certifies it, and finds a log that wa
   await expect(audit.export({ folder, isFhir: false })).rejects.toMatchObject({ code: 'run-invalid' });
 });
 
-it('takes one patient of a folder of Word letters out of every load', async () => {
+it('excludes one patient of a folder of Word letters from every load', async () => {
   const folder = temporaryFolder();
   const nowMs = (): number => Date.UTC(2026, 11, 1, 9);
   const service = createDataService({

@@ -19,7 +19,7 @@ afterAll(async () => {
 });
 
 describe('the enclave process', () => {
-  it('says who it is, and ends when its parent goes away', async () => {
+  it('reports its version and process ID, and exits when its parent disconnects', async () => {
     const left = enclaveInTest(temporaryFolder());
     expect(await left.client.process.hello()).toEqual({ version: productVersion(), processId: left.child.pid });
     left.child.disconnect();
@@ -27,7 +27,7 @@ describe('the enclave process', () => {
     expect(left.output()).toBe('');
   });
 
-  it('checks the computer it is on', async () => {
+  it('runs the system checks', async () => {
     const lines = await enclave.client.process.checkup();
     expect(lines.map(({ id }) => id).filter((id) => id !== 'tfjs-node')).toEqual([
       'engine',
@@ -41,7 +41,7 @@ describe('the enclave process', () => {
     expect(lines[0]).toMatchObject({ id: 'engine', verdict: 'proved' });
   });
 
-  it('answers no call of a wrong name, size or shape', async () => {
+  it('rejects a call that is unknown, invalid or too large', async () => {
     const codes = new Map<number, unknown>();
     const done = new Promise<void>((resolve) => {
       const listener = (message: { id: number; reply: { code: unknown } }): void => {
@@ -63,7 +63,7 @@ describe('the enclave process', () => {
     expect(Object.fromEntries(codes)).toEqual({ 901: 'call-unknown', 902: 'call-invalid', 903: 'call-too-large' });
   });
 
-  it('has its data folder to itself, and gives it free when it is killed', async () => {
+  it('locks its data folder, and releases the lock when it is killed', async () => {
     const dataRoot = temporaryFolder();
     const first = enclaveInTest(dataRoot);
     await first.client.process.hello();
@@ -92,7 +92,7 @@ describe('adding a model', () => {
     hub: null,
   });
 
-  it('tells how far it is, and lists what it made', async () => {
+  it('reports its progress, and lists the new model', async () => {
     const jobs: Job[] = [];
     enclave.listen('models.job', (job) => jobs.push(job));
     const path = await writeTinyModel(join(temporaryFolder(), 'tiny'));
@@ -119,7 +119,7 @@ describe('adding a model', () => {
     ['a pickle by its first bytes', 'model.gguf', '\u0080\u0002}q\u0000', 'model-pickled'],
     ['a zip', 'model', 'PK\u0003\u0004', 'model-pickled'],
     ['what is not there', 'none/no.gguf', null, 'model-missing'],
-  ])('refuses %s, without saying where it lies', async (_what, name, content, code) => {
+  ])('refuses %s, without revealing its path', async (_what, name, content, code) => {
     const secret = join(temporaryFolder(), 'a secret folder');
     mkdirSync(secret);
     const path = join(secret, name);

@@ -121,7 +121,7 @@ describe('a run', () => {
     expect(now).toBeNull();
   });
 
-  it('is followed by patches that end in the record read anew', async () => {
+  it('sends patches that add up to the same record as a fresh read', async () => {
     const { id } = await enclave.client.runs.start(choice);
     const states: RunState[] = [];
     enclave.listen('runs.changed', ({ state }) => states.push(state));
@@ -135,7 +135,7 @@ describe('a run', () => {
     expect(states).toEqual(['running', 'finished']);
   });
 
-  it('that is paused ends its round, and goes on to the same result', async () => {
+  it('that is paused finishes its round, and resumes to the same result', async () => {
     const { id } = await enclave.client.runs.start(choice);
     await untilRound(enclave, id, 1);
     const pausing = enclave.waitFor('runs.changed', inState('pausing'));
@@ -151,7 +151,7 @@ describe('a run', () => {
     expect(resultIn(dataRoot, id)).toEqual({ digest: undisturbed.digest, events: undisturbed.events });
   });
 
-  it('that is stopped goes on to the same result', async () => {
+  it('that is stopped resumes to the same result', async () => {
     const { id } = await enclave.client.runs.start(choice);
     await untilRound(enclave, id, 1);
     await enclave.client.runs.stop({ id });
@@ -163,7 +163,7 @@ describe('a run', () => {
     expect(resultIn(dataRoot, id)).toEqual({ digest: undisturbed.digest, events: undisturbed.events });
   });
 
-  it('whose process is killed is gone on with by the next one, to the same result', async () => {
+  it('whose process is killed resumes in the next process, to the same result', async () => {
     const { enclave: first, dataRoot: home } = await startWithTiny();
     const { id } = await first.client.runs.start(choice);
     await untilRound(first, id, 1);
@@ -174,7 +174,7 @@ describe('a run', () => {
     expect(resultIn(home, id)).toEqual({ digest: undisturbed.digest, events: undisturbed.events });
   });
 
-  it('that splits the model goes on to the same result too', async () => {
+  it('with split training also resumes to the same result', async () => {
     const tooDeep = { ...choice, method: { kind: 'split', cut: 2, spf: null } } as const;
     const before = await enclave.client.runs.list();
     await expect(enclave.client.runs.start(tooDeep)).rejects.toMatchObject({ code: 'option-invalid' });
@@ -193,7 +193,7 @@ describe('a run', () => {
     expect(resultIn(dataRoot, id).digest).toBe(resultIn(dataRoot, calm.id).digest);
   });
 
-  it('that is quit while it is paused stays paused', async () => {
+  it('that is paused stays paused after a restart', async () => {
     const { enclave: first, dataRoot: home } = await startWithTiny();
     const { id } = await first.client.runs.start(choice);
     await untilRound(first, id, 1);
@@ -207,7 +207,7 @@ describe('a run', () => {
     expect(resultIn(home, id)).toEqual({ digest: undisturbed.digest, events: undisturbed.events });
   });
 
-  it('under way keeps others from starting; its end lets them', async () => {
+  it('blocks other runs from starting until it ends', async () => {
     const { id } = await enclave.client.runs.start({ ...choice, rounds: 50 });
     await expect(enclave.client.runs.start(choice)).rejects.toMatchObject({ code: 'run-busy' });
     await expect(enclave.client.runs.remove({ id })).rejects.toMatchObject({ code: 'run-busy' });
@@ -221,14 +221,14 @@ describe('a run', () => {
     await untilState(enclave, other.id, 'finished');
   });
 
-  it('of a model that is no name of the list is refused', async () => {
+  it('of a model that is not in the model list is refused', async () => {
     const before = await enclave.client.runs.list();
     for (const model of ['nothing', join(dataRoot, 'models', 'tiny')])
       await expect(enclave.client.runs.start({ ...choice, model })).rejects.toMatchObject({ code: 'model-missing' });
     expect(await enclave.client.runs.list()).toEqual(before);
   });
 
-  it('that cannot be prepared fails with its reason, and works once that is gone', async () => {
+  it('that cannot be prepared fails with its reason', async () => {
     // Its virtual tokens leave this model no room for text.
     const path = join(temporaryFolder(), 'short');
     const sizes = { hidden_size: 32, num_hidden_layers: 2, num_attention_heads: 4, intermediate_size: 64 };
@@ -274,7 +274,7 @@ describe('an export', () => {
     expect((await enclave.client.runs.report({ id })).html).toMatch(/^<!doctype html>[^]*SIMULATED/i);
   });
 
-  it('of an unfinished run is the last combined round; before the first there is none', async () => {
+  it('of an unfinished run is the last aggregated round, and is refused before the first', async () => {
     const { id } = await enclave.client.runs.start({ ...choice, rounds: 50 });
     const folder = temporaryFolder();
     await expect(enclave.client.runs.exportAdapter({ id, folder })).rejects.toMatchObject({ code: 'run-busy' });
@@ -292,8 +292,8 @@ describe('an export', () => {
   });
 });
 
-describe('trying a run', () => {
-  it('on the former sample needs no rows, but for its mistakes', async () => {
+describe('trying out the model of a run', () => {
+  it('works without the rows of a sample that is no longer shipped, except for listing its mistakes', async () => {
     const { models, runs } = enclave.client;
     const { id } = await runs.start({ ...choice, rounds: 1, local: false });
     await untilState(enclave, id, 'finished');
@@ -307,7 +307,7 @@ describe('trying a run', () => {
     expect(readFileSync(join(folder, fileName, 'README.md'), 'utf8')).toContain('not re-evaluated');
   });
 
-  it('gives probabilities of both models, keeps nothing of the text, and leaves a process that ends well', async () => {
+  it('returns probabilities, stores nothing of the text, and lets the process exit cleanly', async () => {
     const { id } = undisturbed.record.summary;
     const text = 'zyxwv a made-up sentence';
     const { models, runs } = enclave.client;
@@ -342,10 +342,10 @@ describe('trying a run', () => {
   });
 });
 
-describe('training here, without hospitals', () => {
+describe('local training, without hospitals', () => {
   const here = trainingChoiceSchema.parse({ kind: 'train', model: 'tiny', maxTokens: 16 });
 
-  it('is paused, outlives its process, and ends with the adapter of one that nobody disturbed', async () => {
+  it('can be paused, survives a restart, and ends with the same adapter as an uninterrupted run', async () => {
     const { enclave: first, dataRoot: home } = await startWithTiny();
     const { id } = await first.client.runs.start(here);
     await first.client.runs.pause({ id });

@@ -36,15 +36,15 @@ async function tried(every: number, chosen: object = {}) {
   return { test: fold.facts.test, folds: [...seen.folds], isWarned: seen.warnings.has('cases-few') };
 }
 
-it('tests a rare finding on all rows by itself, and says which fold it is at', async () => {
+it('cross-validates automatically if the finding is rare, and reports the current fold', async () => {
   expect(await tried(8)).toMatchObject({ test: { examples: rows, folds: 5 }, folds: [0, 1, 2, 3, 4], isWarned: false });
 });
 
-it('keeps to the test rows where no answer is rare, unless a person wants all', async () => {
+it('uses only the test set if no label is rare, unless the user asks for cross-validation', async () => {
   expect(await tried(2)).toMatchObject({ test: { examples: 32 }, folds: [] });
   expect(await tried(2, { crossValidates: true })).toMatchObject({ test: { examples: rows, folds: 5 } });
 });
 
-it('says that the cases are few where noise rules folds out', async () => {
+it('warns of few positives if differential privacy rules out cross-validation', async () => {
   expect(await tried(8, { epsilon: 8 })).toMatchObject({ folds: [], isWarned: true });
 });

@@ -65,7 +65,7 @@ async function rowsIn({ datasets }: HospitalData, card: DatasetCard) {
   return rows;
 }
 
-it('lets nothing learn from rows without labels, and carries the consent over to those that get some', async () => {
+it('refuses training on unlabelled rows, and carries the consent over to the labelled version', async () => {
   const { home, service, data, card, labelling, label } = await imported(60, {
     ...labellingAnswers(),
     permission: pilotPermission,
@@ -100,7 +100,7 @@ it('lets nothing learn from rows without labels, and carries the consent over to
     expect(readFileSync(join(file.parentPath, file.name), 'latin1')).not.toMatch(/Quillfeather|confused/);
 });
 
-it('proposes training rows only: the rows to measure on are the same whatever was answered', async () => {
+it('proposes only training rows, so the test set is the same with and without proposals', async () => {
   const sitting = async (proposes: boolean) => {
     const { data } = await imported(200, labellingAnswers('classification', { proposes }));
     const session = await LabellingSession.open(dataset, { data, ...modelsInTest, nowMs, onProgress: () => {} });
@@ -127,7 +127,7 @@ it('proposes training rows only: the rows to measure on are the same whatever wa
   expect(random.gain?.curve.at(-1)?.auroc).toBe(1);
 });
 
-it('takes several labels or none, skips, undoes, and refuses what is no label', async () => {
+it('accepts several labels or none, skips, undoes, and refuses an invalid label', async () => {
   const { labelling, data } = await imported(24, labellingAnswers('multi-label', { labels: ['fall', 'delirium'] }));
   const answer = async (state: 'open' | 'given' | 'skipped', labels: number[]) => {
     const { shown } = await labelling.show({ dataset });
@@ -153,7 +153,7 @@ it('takes several labels or none, skips, undoes, and refuses what is no label', 
   expect(outcomes).toEqual(['["delirium","fall"]', '[]', '[]', '["delirium"]']);
 });
 
-it('forgets the labels of who is taken out, shows their letters no more, and erases all with the dataset', async () => {
+it('erases the labels of withdrawn patients, stops showing their letters, and erases all labels with the dataset', async () => {
   const { service, data, card, labelling, label } = await imported(40);
   await label(12);
   await labelling.keep({ dataset });
@@ -175,7 +175,7 @@ it('forgets the labels of who is taken out, shows their letters no more, and era
   await expect(labelling.show({ dataset })).rejects.toThrow('removed');
 });
 
-it('has labels in a backup, and lets no other import take their place before they are in a version', async () => {
+it('backs up labels, and refuses an import that would replace them before they are saved to a version', async () => {
   const { home, path, service, data, label } = await imported(24);
   await label(5);
   await expect(importFile(data, path, labellingAnswers())).rejects.toThrow('not been saved to a dataset version');
@@ -187,7 +187,7 @@ it('has labels in a backup, and lets no other import take their place before the
   expect([progress.given, last]).toEqual([5, by]);
 });
 
-it('allows a trial without records to the app’s own runs only, and only on labels that were given here', async () => {
+it('allows a test run without a permission only in the app, and only on labels that were entered here', async () => {
   const { path, service, data, labelling, label } = await imported(24);
   await label(12);
   await labelling.keep({ dataset });
@@ -207,7 +207,7 @@ it.each([
   ['the consent is withdrawn', `replace(body, '"withdrawnAtMs":null', '"withdrawnAtMs":1')`, 'consent', 'withdrawn'],
   ['the approval has expired', `replace(body, '2089-12-31', '2025-01-02')`, 'approval', 'expired'],
   ['the study has ended', `replace(body, '2089-12-31', '2025-01-02')`, 'study', 'ended'],
-])('shows, keeps and tries nothing once %s, in the middle of a sitting too', async (_name, body, kind, reason) => {
+])('refuses to show, label, save or train once %s, even during a session', async (_name, body, kind, reason) => {
   const { service, data, labelling, label } = await imported(24, {
     ...labellingAnswers(),
     permission: pilotPermission,
@@ -223,7 +223,7 @@ it.each([
   await expect(service.handlers.datasets.lengths({ dataset, model: 'minilm-med' })).rejects.toMatchObject(refusal);
 });
 
-it('finds room for labels in a store of before there were any', () => {
+it('migrates a vault from before labelling existed, so that it can store labels', () => {
   const [path, key] = [join(temporaryFolder(), 'vault.db'), new Uint8Array(32)];
   const before = openVaultDatabase(path, key, migrations.slice(0, 7));
   before.run(`insert into dataset_version values ('letters', 1, 'ready', '{}')`);

@@ -10,7 +10,7 @@ const module = join(import.meta.dirname, '../../support/synthetic-enclave.ts');
 
 const rounds = isSoak ? 500 : 100;
 
-it('a long run of 50 hospitals is followed at ten notices a second and stays answerable', async () => {
+it('a long run of 50 hospitals sends at most ten progress notices a second, and the enclave stays responsive', async () => {
   const args = ['--round-ms', '0', '--rounds', String(rounds)];
   const enclave = enclaveInTest(temporaryFolder(), { module, args });
   const since = performance.now();

@@ -11,7 +11,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const adapter = join(import.meta.dirname, '../../fixtures/released/stored/finished-adapter');
 
-it('tries what a study has learned', async () => {
+it('makes predictions with the model of a study', async () => {
   const home = temporaryFolder();
   const files = openRunFiles(join(home, 'runs'));
   const runs = await RunManager.open({

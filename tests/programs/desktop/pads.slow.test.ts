@@ -52,11 +52,11 @@ function stateOf(folder: string): readonly unknown[] {
 }
 
 describe('the pad books of a computer', () => {
-  it('are none at first', async () => {
+  it('are an empty list at first', async () => {
     expect(await openPads(temporaryFolder()).list()).toEqual([]);
   });
 
-  it('are listed by where they are, with names and counts and never a path', async () => {
+  it('are listed with their folder name and byte counts, but never a path', async () => {
     const { pads, folders, id, drive } = await setting();
     expect(await pads.add(folders.a)).toEqual({ id });
     const list = await pads.list();
@@ -78,7 +78,7 @@ describe('the pad books of a computer', () => {
     expect(await pads.folderOf(id)).toBe(folders.a);
   });
 
-  it('are remembered by the next process, in a file for its owner alone', async () => {
+  it('are remembered after a restart, in a file that only its owner can access', async () => {
     const { root, pads, folders, id } = await setting();
     await pads.add(folders.a);
     expect((await openPads(root).list()).map((book) => book.id)).toEqual([id]);
@@ -87,7 +87,7 @@ describe('the pad books of a computer', () => {
   });
 
   it.runIf(canLinkFolders)(
-    'are found in the folder for them, also by a link, and listed as long as they lie there',
+    'are found in the pads folder, also through a link, and are listed as long as they are there',
     async () => {
       const { root, pads, folders, id, drive } = await setting();
       mkdirSync(join(root, 'pads', 'nothing'), { recursive: true });
@@ -105,7 +105,7 @@ describe('the pad books of a computer', () => {
 });
 
 describe('adding a pad book', () => {
-  it('is fine twice, and once more after its folder was moved', async () => {
+  it('works twice, and again after its folder was moved', async () => {
     const { root, pads, folders, drive, id } = await setting();
     await pads.add(folders.a);
     await pads.add(folders.a);
@@ -121,7 +121,7 @@ describe('adding a pad book', () => {
     expect(await pads.list()).toMatchObject([{ name: 'shelved', state: 'ready', canForget: true }]);
   });
 
-  it('refuses what is no book, the folder around one, and a damaged one, with what to do', async () => {
+  it('refuses a missing folder, the parent folder of a book, and a damaged book', async () => {
     const { pads, folders, drive } = await setting();
     await expect(pads.add(join(drive, 'not there'))).rejects.toEqual(unusable(/contains no pad book/));
     await expect(pads.add(drive)).rejects.toEqual(unusable(/contains no pad book/));
@@ -139,7 +139,7 @@ describe('adding a pad book', () => {
     expect(await pads.folderOf(id)).toBe(folders.a);
   });
 
-  it('of several at once forgets none', async () => {
+  it('loses none if several are added concurrently', async () => {
     const { pads, drive } = await setting();
     const made = await Promise.all(
       [1, 2, 3, 4].map(async (number) => {
@@ -175,7 +175,7 @@ describe('forgetting a pad book', () => {
 });
 
 describe('the state of a pad book', () => {
-  it('is low under a tenth either way, and empty when nothing is left', async () => {
+  it('is low if less than a tenth is left, and empty when nothing is left', async () => {
     const { pads, folders } = await setting();
     await pads.add(folders.a);
     await use(folders, 18_000);
@@ -195,7 +195,7 @@ describe('the state of a pad book', () => {
     await expect(pads.folderOf(id)).rejects.toEqual(unusable(/used up/));
   });
 
-  it('is told of a book in use without touching it', async () => {
+  it('is read from a book in use without modifying it', async () => {
     const { pads, folders, id } = await setting();
     await pads.add(folders.a);
     const book = await PadBook.open(folders.a);
@@ -208,7 +208,7 @@ describe('the state of a pad book', () => {
     expect(await pads.folderOf(id)).toBe(folders.a);
   });
 
-  it('is read again while another process writes its marks', async () => {
+  it('stays readable while another process updates the book’s offsets', async () => {
     const { pads, folders } = await setting();
     await pads.add(folders.a);
     const book = await PadBook.open(folders.a, { block: 0, window: 1 });
@@ -230,7 +230,7 @@ describe('the state of a pad book', () => {
     expect(left).toEqual(left.toSorted((one, other) => other - one));
   });
 
-  it('is not in use when the process that had it was killed, whose mark stays for the next who takes it', async () => {
+  it('is ready after the process that held the book was killed, whose stale lock is left in place', async () => {
     const { pads, folders } = await setting();
     await pads.add(folders.a);
     const module = new URL('../../../src-enclave/security/channel/pad-book.ts', import.meta.url).href;
@@ -253,7 +253,7 @@ describe('the state of a pad book', () => {
     expect(stateOf(folders.a)).toEqual(before);
   });
 
-  it('is missing when its folder is gone, or another book lies there', async () => {
+  it('is missing when its folder is gone or contains another book', async () => {
     const { pads, folders, drive, id } = await setting();
     await pads.add(folders.a);
     renameSync(folders.a, join(drive, 'away'));
@@ -286,7 +286,7 @@ describe('the state of a pad book', () => {
     await expect(pads.folderOf(id)).rejects.toEqual(unusable(/damaged or incomplete/));
   });
 
-  it('is that of a clone when it is in two folders, and neither is used', async () => {
+  it('is cloned when the book is in two folders, and neither copy can be used', async () => {
     const { root, pads, folders, id } = await setting();
     await pads.add(folders.a);
     cpSync(folders.a, join(root, 'pads', 'copy'), { recursive: true });

@@ -67,7 +67,7 @@ describe('notices of progress', () => {
     expect(sentDuring(1000)).toBe(6);
   });
 
-  it('come at once after a rest, and always once more after the last movement', () => {
+  it('are sent at once after an idle period, and once more after the last update', () => {
     const { pace, sent, notices } = start();
     notices.moved('a');
     pace.advance(0);
@@ -81,7 +81,7 @@ describe('notices of progress', () => {
     expect(sent).toHaveLength(2);
   });
 
-  it('that wait go out when they are flushed, and not again', () => {
+  it('that are pending are sent once when they are flushed', () => {
     const { pace, sent, notices } = start();
     notices.moved('a');
     pace.advance(0);

@@ -69,7 +69,7 @@ describe('the record of a run', () => {
     expect(recordOf(back)).toEqual(recordOf(foldOf(events)));
   });
 
-  it.each(streams)('of %s is the same from patches, however they are cut', (_name, events) => {
+  it.each(streams)('of %s is the same when rebuilt from patches, however the events are batched', (_name, events) => {
     for (const every of [1, 7, 100]) {
       const fold = new RunFold(expected, 0);
       let followed = structuredClone(recordOf(fold));
@@ -87,7 +87,7 @@ describe('the record of a run', () => {
     }
   });
 
-  it('says how far hidden states are, until they are trained on', () => {
+  it('shows the upload progress of hidden states until training on them starts', () => {
     const events = simulateEvents();
     const first = events.findIndex(({ kind }) => kind === 'step');
     const fold = foldOf(events.slice(0, first));
@@ -113,7 +113,7 @@ describe('the record of a run', () => {
     expect(warnings).toHaveLength(1);
   });
 
-  it('counts what a round says it cost, in place of its contributions alone', () => {
+  it('uses the traffic that a round reports, instead of the size of its contributions', () => {
     const events = simulateEvents().map((event) =>
       event.kind === 'round' ? { ...event, bytesUp: 1_200_000, bytesDown: 2_400_000 } : event,
     );
@@ -122,7 +122,7 @@ describe('the record of a run', () => {
     expect(roundRows[0]).toMatchObject({ bytesUp: 1_200_000, bytesDown: 2_400_000 });
   });
 
-  it('takes the last measurement of a place, and lets no patch attach across that', () => {
+  it('replaces a repeated evaluation with the latest, and rejects a patch across that change', () => {
     const events = simulateEvents();
     const fold = foldOf(events);
     fold.takePatch(summaryOf(fold), null);
@@ -136,7 +136,7 @@ describe('the record of a run', () => {
     expect(applyPatch(structuredClone(before), fold.takePatch(summaryOf(fold), null))).toBeNull();
   });
 
-  it('has no folder in a warning', () => {
+  it('removes folder paths from a warning', () => {
     const fold = new RunFold(expected, 0);
     fold.apply({ kind: 'warning', code: 'data-note', message: '/home/me/a.csv has gaps. Fill them.' }, 0);
     expect(recordOf(fold).warnings).toEqual([{ code: 'data-note', message: 'a.csv has gaps. Fill them.' }]);
@@ -169,7 +169,7 @@ describe('what a run is doing', () => {
     ]);
   });
 
-  it('says who trains, who has sent, and since when', () => {
+  it('says which hospital is training, which has sent its update, and since when', () => {
     const fold = new RunFold(expected, 0);
     const events = simulateEvents();
     const upTo = events.findIndex((event) => event.kind === 'contribution') + 2;
@@ -188,7 +188,7 @@ describe('what a run is doing', () => {
   });
 });
 
-it('counts the steps of a round that is longer than those before it from 1 to its own end', () => {
+it('numbers the steps of a round from 1 to its own length, even if it is longer than earlier rounds', () => {
   const events = simulateEvents();
   const lastRound = events.findLastIndex((event) => event.kind === 'step' && event.setting === 'federated');
   const told = events[lastRound];

@@ -84,14 +84,14 @@ async function abandoned(runs: string, count: number): Promise<readonly string[]
   return ids;
 }
 
-it.runIf(hasFileModes)('makes the folder of a run for its owner alone', async () => {
+it.runIf(hasFileModes)('creates the folder of a run with access for its owner only', async () => {
   const runs = join(temporaryFolder(), 'runs');
   const [id = ''] = await abandoned(runs, 1);
   for (const folder of [runs, join(runs, id)]) expect(statSync(folder).mode & 0o077).toBe(0);
 });
 
-describe('runs that an ended process left behind', () => {
-  it('are gone on with, the newest first, one at a time', async () => {
+describe('runs that were interrupted when their process ended', () => {
+  it('are resumed one at a time, the newest first', async () => {
     const runs = temporaryFolder();
     const ids = await abandoned(runs, 3);
     const { manager, starts, changes, until } = await open(runs, quick);
@@ -106,7 +106,7 @@ describe('runs that an ended process left behind', () => {
     expect(manager.summary(ids[0] ?? '').isResumed).toBe(true);
   });
 
-  it('that end the process every time are left for the person', async () => {
+  it('that crash the process repeatedly are not resumed automatically', async () => {
     const runs = temporaryFolder();
     const [id = ''] = await abandoned(runs, 1);
     const file = join(runs, id, 'app-run.json');
@@ -144,7 +144,7 @@ describe('runs that an ended process left behind', () => {
 });
 
 describe('a run', () => {
-  it('that ends with the process goes on at the next start', async () => {
+  it('that is interrupted by quitting resumes at the next start', async () => {
     const runs = temporaryFolder();
     const first = await open(runs, endless);
     const id = await first.manager.start(sampleSimulation);
@@ -160,7 +160,7 @@ describe('a run', () => {
     expect(third.manager.summary(id)).toMatchObject({ state: 'finished', seconds, finishedAtMs });
   });
 
-  it('that is held in a pause gives its place to another', async () => {
+  it('that is paused lets another run start', async () => {
     const { manager, until } = await open(temporaryFolder(), slow);
     const first = await manager.start(sampleSimulation);
     await manager.pause(first);
@@ -173,7 +173,7 @@ describe('a run', () => {
     await until(first, 'finished');
   });
 
-  it('whose pause is taken back before the round ends goes on', async () => {
+  it('that is resumed before its pause takes effect continues', async () => {
     const { manager, until } = await open(temporaryFolder(), slow);
     const id = await manager.start(sampleSimulation);
     await manager.pause(id);
@@ -182,7 +182,7 @@ describe('a run', () => {
     expect(manager.summary(id).state).toBe('finished');
   });
 
-  it('that fails keeps its reason, without a folder, over a restart', async () => {
+  it('that fails keeps its reason, without folder paths, across a restart', async () => {
     const runs = temporaryFolder();
     const first = await open(runs, failing);
     const id = await first.manager.start(sampleSimulation);
@@ -209,7 +209,7 @@ describe('a run', () => {
     expect(manager.summary(id).failure).toEqual({ code: 'not-permitted', detail, withdrawal: 'WC-0003' });
   });
 
-  it('that does not exist is missing for every call', async () => {
+  it('that does not exist is reported as missing by every call', async () => {
     const { manager } = await open(temporaryFolder(), quick);
     for (const call of ['pause', 'resume', 'stop', 'remove', 'record'] as const)
       await expect(manager[call]('none')).rejects.toMatchObject({ code: 'run-missing' });

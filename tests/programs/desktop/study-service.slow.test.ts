@@ -34,7 +34,7 @@ it('leaves nothing behind where evidence cannot be saved', async () => {
 });
 
 it.each(['agreement.json', 'left.json', 'invitation.cloister-study'])(
-  'names a study whose %s is damaged beside the others, and its invitation mends it',
+  'lists a study whose %s is damaged separately, and repairs it from its invitation',
   async (name) => {
     const { folder, invite } = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
     const dataRoot = temporaryFolder();
@@ -60,7 +60,7 @@ it('says that the app cannot join a study of attested hospitals, and keeps nothi
   expect(await service.list()).toEqual({ studies: [], damaged: [] });
 });
 
-it('learns from answers that a person has matched with those of the study, where their spelling does not', async () => {
+it('lets the user map the file’s labels to those of the study if they are spelt differently', async () => {
   const { folder, invite } = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
   const dataRoot = temporaryFolder();
   const service = serviceOf(dataRoot);
@@ -88,7 +88,7 @@ it('learns from answers that a person has matched with those of the study, where
   expect(await agree({ no: 'false' }, 2)).toMatchObject({ agreement: { epsilon: 2 }, hidingEpsilon: 2 });
 });
 
-it('agrees with a file whose texts are numbers only after the reading is confirmed', async () => {
+it('joins with a file whose texts are only numbers only after the reading is confirmed', async () => {
   const { folder, invite } = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
   const dataRoot = temporaryFolder();
   const service = serviceOf(dataRoot);

@@ -90,7 +90,7 @@ const choice: TestRunChoice = {
 
 const plain = { kind: 'train', crossValidates: false, maxTokens: null, epsilon: null } as const;
 
-it('shows three masked rows, and runs on masked letters without any record', async () => {
+it('previews three redacted rows, and trains on redacted letters without a permission record', async () => {
   const home = temporaryFolder();
   const { trials, runs, files, until } = await open(home);
   const path = await uploaded(home);
@@ -135,7 +135,7 @@ it('shows three masked rows, and runs on masked letters without any record', asy
   expect(readdirSync(out)).toEqual([]);
 });
 
-it('is deleted when its time is over, with the copy of the file, and not a day before', async () => {
+it('is deleted with its copy of the file when it expires, and not a day earlier', async () => {
   const home = temporaryFolder();
   const first = await open(home);
   const { id } = await first.trials.start({ path: await uploaded(home), isOwned: true, choice, ...plain });
@@ -150,7 +150,7 @@ it('is deleted when its time is over, with the copy of the file, and not a day b
   expect(readdirSync(join(home, 'runs'))).toEqual([]);
 });
 
-it('leads into the import with everything filled in, and is over once that is signed', async () => {
+it('pre-fills the import wizard, and ends once the import is signed', async () => {
   const home = temporaryFolder();
   const { trials, until, hospital, imported } = await open(home);
   const path = join(home, 'letters.csv');

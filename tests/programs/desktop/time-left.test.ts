@@ -19,7 +19,7 @@ function foretold(events: readonly RunEvent[], isLocal: boolean) {
 }
 
 describe('the time that a run has left', () => {
-  it('is not said before there is a pace, and is right from then on where the pace holds', () => {
+  it('is unknown until the speed is measured, and then exact if the speed is constant', () => {
     const { ends, endMs } = foretold(trainEvents(), false);
     expect(ends.slice(0, 2)).toEqual([null, null]);
     for (const end of ends.slice(3)) expect(end).toBeCloseTo(endMs, -1);
@@ -35,7 +35,7 @@ describe('the time that a run has left', () => {
     expect(both).toBeGreaterThan(compared + 0.8);
   });
 
-  it('is known while the texts are read, with and without the training that may follow', () => {
+  it('is estimated while the texts are read, with and without the fine-tuning that may follow', () => {
     const [started] = trainEvents();
     if (started?.kind !== 'started') throw new TypeError('no plan');
     const left = new TimeLeft(false);
@@ -48,7 +48,7 @@ describe('the time that a run has left', () => {
     expect(left.ends?.latestMs).toBeGreaterThan(300_000);
   });
 
-  it('does not take a pause for work', () => {
+  it('does not count a pause as working time', () => {
     const [started, ...steps] = trainEvents().filter(({ kind }) => kind !== 'evaluation');
     const left = new TimeLeft(false);
     for (const [place, event] of [started, ...steps.slice(0, 10)].entries()) if (event) left.apply(event, 1000 * place);
@@ -67,13 +67,13 @@ describe('the time that a run will take', () => {
   };
   const here = { kind: 'train' };
 
-  it('grows in line with the tokens that are read, and with a slower computer', () => {
+  it('grows linearly with the number of tokens, and with a slower computer', () => {
     const { leastSeconds, mostSeconds } = ahead(here);
     expect(ahead(here, { tokens: 5000 }).leastSeconds / leastSeconds).toBeCloseTo(10, 0);
     expect(ahead(here, {}, 2e-6).mostSeconds / mostSeconds).toBeCloseTo(2, 1);
   });
 
-  it('is sure only of the reading where a fitted head may be enough, and longer at most with folds', () => {
+  it('is a range if the linear stage may be enough, whose upper bound grows with cross-validation', () => {
     const [plain, folded] = [ahead(here), ahead({ ...here, crossValidates: true })];
     expect(plain.leastSeconds).toBeLessThan(plain.mostSeconds / 1.5);
     expect(folded.leastSeconds).toBeLessThan(2 * plain.leastSeconds);
@@ -90,7 +90,7 @@ describe('the time that a run will take', () => {
     expect(tuning(8000) / tuning(2000)).toBeCloseTo(1);
   });
 
-  it('expects a linear stage of a decoder too', () => {
+  it('allows for a linear stage with a decoder too', () => {
     const decoder = parseModelConfig(goldenJson('models', 'gpt2', 'config.json'), 'config.json');
     const run = { task: 'classification', train: 400, heldOut: 100, tokens: 50 } as const;
     const { leastSeconds, mostSeconds } = timeAhead({ ...run, choice: chosenRunSchema.parse(here) }, decoder, 1e-6);

@@ -12,7 +12,7 @@ function newFolder(): Folder {
   return { arithmetic: async (choose) => await (kept ??= choose()) };
 }
 
-it('a study that begins takes the GPU that was found, and one that has begun stays as it was', async () => {
+it('a new study uses the detected GPU, and a study in progress keeps its engine and arithmetic', async () => {
   vi.stubEnv('CLOISTER_GPU', 'webgpu');
   vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
   onTestFinished(() => void vi.unstubAllEnvs());

@@ -89,11 +89,11 @@ it.each<[string, Partial<StudyTerms>, Uint8Array]>([
   ['a step of the head that the terms lack', { steps }, step({ isHeadOnly: true })],
   ['a readable gradient under secure aggregation', { steps, aggregation: secure }, step()],
   ['a round in synchronous training', { steps }, announce(1)],
-])('refuses a question for %s before anything is computed', async (_, terms, question) => {
+])('refuses a request for %s before anything is computed', async (_, terms, question) => {
   await expect(open(terms).ask(question)).rejects.toMatchObject({ code: 'contribution-refused' });
 });
 
-it('refuses a readable answer to a question for a secure sum', async () => {
+it('refuses an unmasked response to a request for a secure sum', async () => {
   const { transport, ask } = open({ steps, aggregation: secure });
   await ask(step({ sum: { members: [] } }));
   await expect(transport.send(gradient)).rejects.toMatchObject({ code: 'contribution-refused' });
@@ -111,7 +111,7 @@ it('sends nothing about a dataset that is not permitted, and still lets the hosp
   expect([inSteps.sentFrames(), cut.sentFrames()]).toEqual([1, 1]);
 });
 
-it('opens a part of hidden states, and refuses words that the terms lack, unknown fields and another key', async () => {
+it('decrypts outgoing hidden states, and refuses words that the terms do not allow, unknown fields and another key', async () => {
   const { transport, sentFrames } = open(split);
   const key = Buffer.alloc(32, 1);
   const part = (more: object, under = key): Uint8Array =>
@@ -125,7 +125,7 @@ it('opens a part of hidden states, and refuses words that the terms lack, unknow
   expect(sentFrames()).toBe(2);
 });
 
-it('charges a round before it is trained and again before it is sent, and logs it once before it leaves', async () => {
+it('checks the privacy budget before a round is trained and before it is sent, and logs the round once before sending', async () => {
   const order: unknown[] = [];
   const planned = { noiseMultiplier: 1, sampleRate: 0.1, steps: 0, planned: 20, party: 'ash', sharesPeople: false };
   const { transport, ask, sentFrames } = open(
@@ -154,7 +154,7 @@ it('charges a round before it is trained and again before it is sent, and logs i
   ]);
 });
 
-it('sends nothing that the audit log could not take', async () => {
+it('sends nothing if the audit log cannot be written', async () => {
   const { transport, ask, sentFrames } = open(
     {},
     { log: async () => await Promise.reject(new Failure('disk-full', 'Full.')) },
@@ -257,7 +257,7 @@ describe('the schedule', () => {
     await expect(transport.send(contribution(3))).rejects.toThrow(/after the test results/);
   });
 
-  it('survives restarts and a torn last line, and refuses to go on with a damaged journal', async () => {
+  it('survives restarts and a torn last line, and refuses to continue with a damaged journal', async () => {
     const folder = temporaryFolder();
     const respondAfterRestart = async (model: number): Promise<void> => {
       const { transport, ask } = open({ minimumHospitals: 3 }, { journal: await openResponseJournal(folder) });

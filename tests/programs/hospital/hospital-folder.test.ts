@@ -56,7 +56,7 @@ it('keeps a sampling secret of its own, except in a simulated study and in one t
   expect(await secretIn(path)).toBeUndefined();
 });
 
-it('takes no second invitation that another key has signed', async () => {
+it('refuses a second invitation that is signed with another key', async () => {
   const path = temporaryFolder();
   const [first, second] = [invitationOfSomeOffice(), invitationOfSomeOffice()];
   const opened = async (checked: CheckedInvitation): Promise<void> =>
@@ -69,7 +69,7 @@ it('takes no second invitation that another key has signed', async () => {
   await opened(first);
 });
 
-it('loses no event behind one that a killed process had begun to write', async () => {
+it('loses no event that follows a line left incomplete by a killed process', async () => {
   const path = temporaryFolder();
   const invitation = invitationOfSomeOffice();
   const status = (message: string) => ({ kind: 'status', message }) as const;
@@ -93,7 +93,7 @@ it.each([
     { terms: { ...sampleTerms({ isSimulated: false }), minimumHospitals: 1 } },
   ],
   ['whose model lies on another computer', { terms: { ...sampleTerms(), model } }],
-])('reads no invitation %s', (_what, change) => {
+])('refuses an invitation %s', (_what, change) => {
   const office = generateKeyPairSync('ed25519').privateKey;
   const given = {
     terms: sampleTerms(),
@@ -108,7 +108,7 @@ it.each([
   );
 });
 
-it('masks to its end in the style that it began with: padded, where the folder does not say', async () => {
+it('keeps the redaction style that a study began with, and assumes the padded style if none is stored', async () => {
   const path = temporaryFolder();
   const invitation = invitationOfSomeOffice();
   const style = async (): Promise<string> => {
@@ -136,7 +136,7 @@ it('keeps its arithmetic for inference, and chooses none for a study that began 
   expect(await keptInsteadOf('int16')).toBeUndefined();
 });
 
-it('deletes the noise key and the seeds of its masks, and still gives no second sum of a round', async () => {
+it('deletes the noise key and the mask seeds, and still refuses a second secure sum for a round', async () => {
   const random = createRandom(1);
   const members = membersOf(3, random);
   const sum = beginSum(members);

@@ -27,7 +27,7 @@ const reportingTrainer = (site: Site, layout: ParameterLayout) =>
     return null;
   });
 
-it('a hospital keeps to the stricter of the terms and its own wish, over all rounds together', async () => {
+it('a hospital applies the stricter of the terms’ ε and its own, over all rounds together', async () => {
   const { definition } = tinySession('bert', meanHead(), { kind: 'head' });
   const terms = asked({ epsilon: 8, delta: 1e-4 });
   const [hospital = ''] = terms.hospitals;
@@ -67,7 +67,7 @@ it.each([
   expect(value).toMatchObject({ options: { schedule: { warmupSteps } } });
 });
 
-it('noise is asked for in vain where the server trains, or all together', () => {
+it('a hospital cannot set its own ε in synchronous training', () => {
   expect(effectivePrivacy(asked(), {})).toBeNull();
   const together = { ...asked(), steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
   expect(() => effectivePrivacy(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(

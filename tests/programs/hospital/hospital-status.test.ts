@@ -104,7 +104,7 @@ it.each<[RegExp, readonly HospitalEvent[]]>([
   expect(await sentenceAfter([connecting, verified, ...events])).toMatch(sentence);
 });
 
-it('tells of work in common where hospitals train step by step', async () => {
+it('says that the hospital trains with the others in synchronous training', async () => {
   const events = [
     connecting,
     verified,

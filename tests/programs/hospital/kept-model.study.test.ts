@@ -62,7 +62,7 @@ async function trained(more: Partial<StudyRecipe> = {}) {
   return { events, job, around };
 }
 
-it('adds the noise itself where the terms have an ε, and tells nothing that has none', async () => {
+it('adds the DP-SGD noise on the server if the terms have an ε, and reports no loss or evaluation', async () => {
   const dpSgd = { sampleRate: 0.25, steps: 4, clipNorm: 1 };
   const noisy = { adapter: 'head', privacy: { epsilon: 1, delta: 1e-5 }, dpSgd } as const;
   const [{ events }, other] = [await trained(noisy), await trained(noisy)];
@@ -76,7 +76,7 @@ it('adds the noise itself where the terms have an ε, and tells nothing that has
   expect(published?.adapterHash).not.toBe(again?.adapterHash);
 });
 
-it('answers a hospital that never gets the adapter', async () => {
+it('answers queries from a hospital that never gets the adapter', async () => {
   const { events, job, around } = await trained();
   expect(events.at(-1)).toMatchObject({ kind: 'finished', folder: null });
   expect(events.filter(({ kind }) => kind === 'evaluation')).toMatchObject([

@@ -33,7 +33,7 @@ const textsOf = ({ examples }: TaskDataset, part: 'train' | 'validation' | 'test
 
 const names = Array.from({ length: 60 }, (_, index) => String(index));
 
-it('rows keep their part whatever is added, taken out, brought back or put in another order', async () => {
+it('rows stay in their split when rows are added, removed, restored or reordered', async () => {
   const exports = fc.array(fc.shuffledSubarray(names, { minLength: 20 }), { minLength: 2, maxLength: 4 });
   await fc.assert(
     fc.asyncProperty(exports, async (versions) => {
@@ -54,14 +54,14 @@ it('rows keep their part whatever is added, taken out, brought back or put in an
   );
 });
 
-it('says in words what has changed, and nothing where nothing has', async () => {
+it('describes how the rows have changed, and says nothing if they have not', async () => {
   const folder = temporaryFolder();
   expect((await joined(folder, names.slice(0, 40))).change).toBeNull();
   expect((await joined(folder, names.slice(0, 40))).change).toBeNull();
   expect((await joined(folder, names.slice(3, 41))).change).toMatch(/1 row is new and 3 rows are missing\./);
 });
 
-it('refuses a damaged record of the parts, in words', async () => {
+it('refuses a damaged record of the splits, with an explanation', async () => {
   const folder = temporaryFolder();
   await joined(folder, names);
   writeFileSync(join(folder, 'rows.json'), '{');
@@ -71,7 +71,7 @@ it('refuses a damaged record of the parts, in words', async () => {
   });
 });
 
-it('rows that are read otherwise, as by a newer identifiers check, keep their part', async () => {
+it('rows stay in their split if their text changes, for example through newer redaction', async () => {
   const folder = temporaryFolder();
   const rowsOf = ({ examples }: TaskDataset) =>
     Object.values(examples).map((part) => new Set(part.map(({ row }) => row)));

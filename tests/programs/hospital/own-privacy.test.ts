@@ -17,7 +17,7 @@ function hospital() {
   return { path, start, train: () => events.push(trained) };
 }
 
-it('goes on with its noise when the flag is left out, and takes no other once it has trained', async () => {
+it('keeps its ε if the flag is left out, and refuses another ε once it has trained', async () => {
   const { start, train } = hospital();
   await start(2);
   await start(1);
@@ -27,14 +27,14 @@ it('goes on with its noise when the flag is left out, and takes no other once it
   await expect(start(8)).rejects.toThrow('started the study with ε = 1');
 });
 
-it('promises no ε for rounds that left without noise', async () => {
+it('refuses an ε after it has trained without differential privacy', async () => {
   const { start, train } = hospital();
   expect(await start()).toBeNull();
   train();
   await expect(start(1)).rejects.toThrow('started the study without differential privacy');
 });
 
-it('asks for the ε again in the folder of a version that did not keep it', async () => {
+it('asks for the ε again if the folder is from a release that did not store it', async () => {
   const { path, start, train } = hospital();
   await noiseKeyIn(path);
   train();

@@ -4,15 +4,18 @@ import { expect, it } from 'vitest';
 import { RelayPort } from '../../../src-enclave/programs/hospital/relay-pipe.ts';
 import type { FromEnclave } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 
-it.each(['constructor', 'to-string', 'valueOf'])('takes %s for no word of a server that closes', async (code) => {
-  let tell: (message: unknown) => void = () => undefined;
-  const port = new RelayPort({ post: () => undefined, onMessage: (listener) => (tell = listener) });
-  const connecting = port.connect('ws://memory:1', new AbortController().signal);
-  tell({ kind: 'closed', link: 0, code, message: 'Gone.' });
-  await expect(connecting).rejects.toMatchObject({ code: 'transport-closed' });
-});
+it.each(['constructor', 'to-string', 'valueOf'])(
+  'treats the close code %s as unknown, and reports a closed connection',
+  async (code) => {
+    let tell: (message: unknown) => void = () => undefined;
+    const port = new RelayPort({ post: () => undefined, onMessage: (listener) => (tell = listener) });
+    const connecting = port.connect('ws://memory:1', new AbortController().signal);
+    tell({ kind: 'closed', link: 0, code, message: 'Gone.' });
+    await expect(connecting).rejects.toMatchObject({ code: 'transport-closed' });
+  },
+);
 
-it('leaves a server that sends without end while nobody reads', async () => {
+it('disconnects from a server that sends more than 1 GiB of unread data', async () => {
   const posted: FromEnclave[] = [];
   let tell: (message: unknown) => void = () => undefined;
   const port = new RelayPort({ post: (message) => posted.push(message), onMessage: (listener) => (tell = listener) });
@@ -26,7 +29,7 @@ it('leaves a server that sends without end while nobody reads', async () => {
   expect(posted.map(({ kind }) => kind)).toEqual(['connect', 'close']);
 });
 
-it('has the relay make evidence of the machine, and says so where it has none', async () => {
+it('gets the machine’s attestation evidence from the relay, and fails if there is none', async () => {
   let tell: (message: unknown) => void = () => undefined;
   const port = new RelayPort({ post: () => undefined, onMessage: (listener) => (tell = listener) });
   const connecting = port.connect('ws://memory:1', new AbortController().signal);

@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { lora, meanHead, someParameters, tinySession, tinyTexts } from '../../ml/training/tiny-models.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 
-it('tries its own model also when the process before had trained it to the end', async () => {
+it('evaluates its local model also if the previous process was killed just after training it', async () => {
   const head = meanHead();
   const session = tinySession('bert', head, lora);
   const { layout } = session.definition;
@@ -51,7 +51,7 @@ it('tries its own model also when the process before had trained it to the end',
   expect([again.parameters, again.meanLoss]).toEqual([first.parameters, first.meanLoss]);
 });
 
-it('under noise gives one answer to a round, however it is asked again', async () => {
+it('gives only one update per round with differential privacy, however the round is requested again', async () => {
   const session = tinySession('bert', meanHead(), { kind: 'head' });
   const { layout } = session.definition;
   const journal = await openJournal(temporaryFolder(), 'training');

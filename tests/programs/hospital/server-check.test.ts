@@ -59,11 +59,11 @@ const refusalOf = async (accept: object, evidence: Uint8Array, terms = sampleTer
     (error: unknown) => (error instanceof ServerRefused ? error.reason : error),
   );
 
-it('refuses a token whose key the server brought itself', async () => {
+it('refuses a token that is signed with a key supplied by the server itself', async () => {
   expect(await refusalOf({ imageDigest: ['sha256:approved'] }, selfMadeToken())).toBe('certificate-missing');
 });
 
-it('refuses simulated evidence in a study that is none, whatever the policy lets pass', async () => {
+it('refuses simulated evidence in a real study, whatever the policy allows', async () => {
   const evidence = encodeEvidence({
     kind: 'simulated',
     evidence: makeSimulated(new Uint8Array(32), reportData),
@@ -74,7 +74,7 @@ it('refuses simulated evidence in a study that is none, whatever the policy lets
   expect(await refusalOf(accept, evidence, sampleTerms({ isSimulated: true }))).toBeNull();
 });
 
-it('takes the signature of a chip alone where hidden states are sent', () => {
+it('accepts only hardware-signed evidence in a split study', () => {
   const recipe: StudyRecipe = { ...sampleTerms().recipe, split: { cut: 1, format: 'fp16', noise: 0 } };
   const terms = sampleTerms({ isSimulated: false, recipe });
   const judged = (evidenceClass: VerifiedEvidence['class']) => (): void =>
@@ -90,7 +90,7 @@ it('takes the signature of a chip alone where hidden states are sent', () => {
   expect(judged('hardware')).not.toThrow();
 });
 
-it('knows policies that no server could meet', () => {
+it('recognises policies that approve no software, which no server could meet', () => {
   const list = ['ab'];
   for (const policy of [{}, { mrTd: list }, { allowSimulated: true, chipId: list }])
     expect(approvesSoftware(policy)).toBe(false);
@@ -99,7 +99,7 @@ it('knows policies that no server could meet', () => {
 });
 
 describe.runIf(casesNamed('azure-snp').length > 0)(
-  'genuine hardware counts only with its whole software approved',
+  'genuine hardware is accepted only if all its software is approved:',
   () => {
     const judged = (name: string, policy: Policy) => (): void => {
       const [one] = casesNamed(name);
@@ -110,13 +110,13 @@ describe.runIf(casesNamed('azure-snp').length > 0)(
     const nitroImage =
       'f4d48b81a460c9916d1e685119074bf24660afd3e34fae9fca0a0d28d9d5599936332687e6f66fc890ac8cf150142d8b';
 
-    it('and not where the policy lists that of another kind of machine', () => {
+    it('measurements for another kind of machine do not count', () => {
       const name = 'nitro-leaf-not-before-plus-1s';
       expect(judged(name, { mrTd: [nitroImage], measurement: [nitroImage] })).toThrow(refused);
       expect(judged(name, { pcrs: { 0: [nitroImage] } })).not.toThrow();
     });
 
-    it('of a TDX guest with what its firmware started', () => {
+    it('a TDX guest needs both its firmware and its kernel approved', () => {
       const [one] = casesNamed('tdx-v4-up-to-date');
       const { mrTd, rtmrs } = z
         .object({ mrTd: z.string(), rtmrs: z.array(z.string()) })
@@ -127,7 +127,7 @@ describe.runIf(casesNamed('azure-snp').length > 0)(
       expect(judged('tdx-v4-up-to-date', { mrTd: [mrTd], rtmrs: { 1: [kernel] } })).not.toThrow();
     });
 
-    it('of Azure with the firmware that keeps its registers: any guest can make up a virtual TPM', () => {
+    it('Azure needs both its firmware and its PCRs approved, because any guest can fake a virtual TPM', () => {
       const [one] = casesNamed('azure-snp');
       const { measurement } = z
         .object({ measurement: z.string() })

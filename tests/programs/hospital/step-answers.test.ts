@@ -6,7 +6,7 @@ import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { meanHead, someParameters, tinySession, tinyTexts } from '../../ml/training/tiny-models.ts';
 import { logitEvaluatorOf } from '../../../src-enclave/ml/tasks/heads.ts';
 
-it('gives no gradient of fewer rows than the terms promise, whatever the server asks for', async () => {
+it('computes a gradient from at least the terms’ minimum of rows, or from all rows if it has fewer', async () => {
   const head = meanHead();
   const session = tinySession('bert', head);
   const { definition } = session;

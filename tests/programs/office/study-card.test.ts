@@ -54,7 +54,7 @@ it('says when the round was completed in readable UTC', () => {
   expect(studyCard(terms, roundOf(0.5), view)).toContain('Completed at 22 Dec 2026, 23:49 UTC');
 });
 
-it('names a hospital whose rows were in an earlier round only, and nobody of a later one', () => {
+it('names a hospital that contributed only to an earlier round, but none from a later round', () => {
   const alsoWith = (round: number, hospital: string): OfficeRound => {
     const { contributions, ...rest } = roundOf(0.5);
     return { ...rest, round, contributions: [...contributions, { hospital, examples: 12, loss: 0.7 }] };

@@ -3,7 +3,7 @@ import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import { withoutFolders } from '../../../src-enclave/common/i18n/app-failure.ts';
 import { bugTrace, sanitiseFailure } from '../../../src-enclave/programs/support/sanitise-errors.ts';
 
-describe('a sentence that leaves the enclave', () => {
+describe('a message that leaves the enclave', () => {
   it.each([
     ['There is no model at /home/me/models/x. Give another.', 'There is no model at x. Give another.'],
     ['plan.json in C:\\Users\\me\\runs\\a is damaged.', 'plan.json in a is damaged.'],
@@ -13,11 +13,11 @@ describe('a sentence that leaves the enclave', () => {
     ['Accept it at https://hub.example/org/name.', 'Accept it at https://hub.example/org/name.'],
     ['at file:///home/me/cloister/main.ts:12', 'at file://main.ts:12'],
     ['Give one of these, a model folder or a .gguf file.', 'Give one of these, a model folder or a .gguf file.'],
-  ])('of %j is %j', (message, crossing) => {
+  ])('%j becomes %j', (message, crossing) => {
     expect(withoutFolders(message)).toBe(crossing);
   });
 
-  it('has no folder with spaces that was named to it', () => {
+  it('loses known folder paths, even if they contain spaces', () => {
     const path = '/home/me/my secret folder/x.gguf';
     expect(withoutFolders(`${path} is damaged.`, ['/home/me', path])).toBe('x.gguf is damaged.');
     expect(withoutFolders('/home/Jane Doe/runs/a is full.', ['/home/Jane Doe'])).toBe('a is full.');
@@ -25,7 +25,7 @@ describe('a sentence that leaves the enclave', () => {
 });
 
 describe('an error that leaves the enclave', () => {
-  it('is a code and a sentence', () => {
+  it('is a code and a message', () => {
     expect(sanitiseFailure(new Failure('run-busy', 'A run is under way.'))).toEqual({
       code: 'run-busy',
       detail: 'A run is under way.',
@@ -41,7 +41,7 @@ describe('an error that leaves the enclave', () => {
     });
   });
 
-  it('says of the system what to do, without advice for the command line', () => {
+  it('says what to do about a system error, without advice for the command line', () => {
     const error = Object.assign(new Error('ENOSPC: /home/me'), { code: 'ENOSPC' });
     expect(sanitiseFailure(error)).toMatchObject({
       code: 'disk-full',
@@ -49,16 +49,19 @@ describe('an error that leaves the enclave', () => {
     });
   });
 
-  it.each([[new TypeError('patient Smith')], ['patient Smith'], [null]])('that is a bug says only that', (thrown) => {
-    const traces: string[] = [];
-    const { code, detail } = sanitiseFailure(thrown, [], (trace) => void traces.push(trace));
-    expect(code).toBe('internal');
-    expect(detail).not.toContain('Smith');
-    expect(traces).toEqual([bugTrace(thrown)]);
-    expect(traces[0]).not.toContain('Smith');
-  });
+  it.each([[new TypeError('patient Smith')], ['patient Smith'], [null]])(
+    'that is a bug is reported as internal, without its message',
+    (thrown) => {
+      const traces: string[] = [];
+      const { code, detail } = sanitiseFailure(thrown, [], (trace) => void traces.push(trace));
+      expect(code).toBe('internal');
+      expect(detail).not.toContain('Smith');
+      expect(traces).toEqual([bugTrace(thrown)]);
+      expect(traces[0]).not.toContain('Smith');
+    },
+  );
 
-  it('that is a bug is found again by its places in the code', () => {
+  it('that is a bug can be traced by its stack frames', () => {
     expect(bugTrace(new TypeError('patient Smith'))).toMatch(
       /^TypeError\n {2}at .*sanitise-errors\.test\.ts(\?vitest=\d+)?:\d+/,
     );

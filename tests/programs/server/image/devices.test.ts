@@ -67,7 +67,7 @@ describe('the disks', () => {
     expect(found.map((disk) => basename(disk))).toEqual(['sdc', 'sdb', 'sdd', 'sdc']);
   });
 
-  it('are not guessed', async () => {
+  it('are reported as an error if they are ambiguous or missing', async () => {
     await expect(findStateDisk(attach('blank', 'boot', 'blank'), 'auto')).rejects.toThrow(/Several.*: sda, sdc\./);
     await expect(findStateDisk(attach('boot', 'home'), 'auto')).rejects.toThrow(/No attached disk is blank/);
     await expect(findHomeDisk(attach('boot', 'home'), 'vdd')).rejects.toThrow(/named vdd \(disks found: sda, sdb\)/);

@@ -50,7 +50,7 @@ async function follow(more: string): Promise<{ folder: string; text: (name: stri
   return { folder, text: (name) => readFileSync(join(folder, name), 'utf8') };
 }
 
-it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study with the true one', async () => {
+it.skipIf(!hasTools)('three hospitals refuse a modified image, and finish a study with the genuine one', async () => {
   const { folder, text } = await follow(section('**6. ', '## Method 2 in the image'));
   const image = JSON.parse(text('image/image.json'));
 
@@ -146,7 +146,7 @@ for (const { model, arithmetic, isThere, hasStateDisk, change } of splitModels)
   });
 
 it.skipIf(!hasTools)(
-  'a hospital in the image trains with method 1, under pads that end in the server’s image',
+  'a hospital in the image trains with method 1, over one-time pads that end inside the server’s image',
   async () => {
     const { folder, text } = await follow(
       section('## A hospital in the image', '## The image').replace(

@@ -8,13 +8,13 @@ import { readImage } from '../../../../src-enclave/programs/server/image/unified
 import { efiProgram, madeUpFirmware, madeUpImage, madeUpParts } from '../../../support/made-up-image.ts';
 
 describe('the registers of a TPM', () => {
-  it('follow from the file, which also gives its parts back', () => {
+  it('are computed from the image file, whose parts can also be extracted', () => {
     const image = readImage(madeUpImage(), 'image');
     expect(image).toMatchObject(madeUpParts);
     expect(image.pcrs[2]).toBe('3d458cfe55cc03ea1f443f1562beec8df51c75e14a9fcf9a7234a13f198e7969');
   });
 
-  it('hash a program but for its checksum and its signatures', () => {
+  it('hash an EFI program without its checksum and its signatures', () => {
     const plain = efiProgram('text', 'its tail');
     const hashed = Buffer.concat([plain.subarray(0, 0xd8), plain.subarray(0xdc, 0x128), plain.subarray(0x130)]);
     const signed = Buffer.concat([plain, Buffer.from('a signature')]);
@@ -24,7 +24,7 @@ describe('the registers of a TPM', () => {
       expect(authenticodeHash(program)).toEqual(createHash('sha256').update(hashed).digest());
   });
 
-  it('change with every other byte, unless the file is refused', () => {
+  it('change if any other byte changes, unless the file is refused', () => {
     const file = madeUpImage();
     const { pcrs } = readImage(file, 'image');
     const unnoticed = [...file.keys()].filter((at) => {
@@ -46,7 +46,7 @@ describe('the registers of a TPM', () => {
     [efiProgram('another program'), /not a Cloister image/],
     [madeUpImage().subarray(0, -1), /truncated/],
     [madeUpImage({}, 257), /not from systemd 252/],
-  ])('are not guessed of another file (%#)', (file, sentence) => {
+  ])('are not computed for an unsupported or truncated file (%#)', (file, sentence) => {
     expect(() => readImage(file, 'image')).toThrow(sentence);
   });
 });
@@ -81,7 +81,7 @@ describe('the launch digest of SEV-SNP', () => {
     [{ firmware: Buffer.alloc(8192) }, /not OVMF firmware/],
     [{ firmware: Buffer.alloc(0) }, /not OVMF firmware/],
     [{ vcpuType: 'host' }, /must be one of/],
-  ])('is refused where it would mean nothing (%#)', (change, sentence) => {
+  ])('is refused for unsuitable firmware or an unknown vCPU type (%#)', (change, sentence) => {
     expect(() => snpLaunchDigest(madeUpParts, { ...machine, ...change })).toThrow(sentence);
   });
 });

@@ -33,7 +33,7 @@ describe.runIf(hasGnuTar())('the archive', () => {
     ]);
   });
 
-  it('leaves sealed pad books on the disk, and is refused with a readable one', () => {
+  it('leaves sealed pad books on the disk, and is refused if it contains an unencrypted one', () => {
     const folder = temporaryFolder();
     const withFile = (name: string): string => archive((inside) => writeFileSync(join(inside, name), 'pad'));
     const [withBook, withoutBook] = [withFile('ash-0a1b2c3d.cloister-pad'), archive()];
@@ -43,7 +43,7 @@ describe.runIf(hasGnuTar())('the archive', () => {
     expect(() => unpack(withFile('pad.bin'), folder)).toThrow(/readable pad book/);
   });
 
-  it('is refused with a link, with a name outside, and cut off', () => {
+  it('is refused if it contains a link or a path with "..", or is truncated', () => {
     expect(() => listArchive(archive((folder) => symlinkSync('/state', join(folder, 'link'))))).toThrow(
       /contains a link/,
     );
@@ -55,7 +55,7 @@ describe.runIf(hasGnuTar())('the archive', () => {
 });
 
 describe('the state disk', () => {
-  it('is taken where it is blank, and keeps its salt', () => {
+  it('is claimed if it is blank, and keeps its salt', () => {
     const disk = join(temporaryFolder(), 'disk');
     writeFileSync(disk, Buffer.alloc(1 << 20));
     const { salt } = claimDisk(disk);
@@ -64,7 +64,7 @@ describe('the state disk', () => {
     expect(claimDisk(disk)).toEqual({ salt, check: Buffer.alloc(32, 1) });
   });
 
-  it('is left alone where it only begins with zeros, as ext4 does', () => {
+  it('is refused and left unchanged if it only begins with zeros, as ext4 does', () => {
     const [disk, content] = [join(temporaryFolder(), 'disk'), Buffer.alloc(4096).fill(1, 1024)];
     writeFileSync(disk, content);
     expect(() => claimDisk(disk)).toThrow(/neither blank nor a Cloister state disk/);
@@ -79,7 +79,7 @@ describe('machine.json', () => {
   const command = (machine: object): string =>
     commandOf(readMachineFile(Buffer.from(JSON.stringify(machine))), '/state').join(' ');
 
-  it('becomes a command, in which values stay values', () => {
+  it('becomes a command line in which no value can act as a flag', () => {
     expect(command({ ...server, evidence: 'tsm', collateral: ['a.crl'], metricsPort: 7444 })).toBe(
       'serve a.cloister-server --listen=0.0.0.0:7443 --metrics=0.0.0.0:7444 --pads=/dev/pads --state=/state --evidence=tsm --collateral=a.crl',
     );
@@ -107,7 +107,7 @@ describe('machine.json', () => {
     [{ ...hospital, address: '10.0.2.15' }, /address must be dhcp or an IPv4 address/],
     [{ ...server, address: 'dhcp', gateway: '10.0.2.2' }, /Remove gateway/],
     [{ ...server, mac: 'eth0' }, /mac/],
-  ])('is refused in words: %j', (machine, sentence) => {
+  ])('is refused with a reason: %j', (machine, sentence) => {
     expect(() => command(machine)).toThrow(sentence);
   });
 });
