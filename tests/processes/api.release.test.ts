@@ -13,7 +13,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-it('runs the examples of its page', async () => {
+it('runs the examples in the API documentation', async () => {
   const cwd = temporaryFolder();
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(root, join(cwd, 'node_modules/cloister'), 'junction');
@@ -40,7 +40,7 @@ it('runs the examples of its page', async () => {
   expect(await asked[1]).toMatchObject([{ kind: 'empty' }, { kind: 'label', label: 'no' }]);
 }, 600_000);
 
-it('throws what the command refuses, and begins nothing that is aborted', async () => {
+it('throws the same errors as the command line, and starts nothing if the signal is already aborted', async () => {
   const controls = { cwd: temporaryFolder(), env: { ...process.env, CLOISTER_HOME: temporaryFolder() } };
   const refusal = { name: 'CloisterError', code: 'option-invalid', message: expect.stringContaining('--max-tokens') };
   await expect(cloister.train({ maxTokens: -1 }, controls).result()).rejects.toMatchObject(refusal);
@@ -50,7 +50,7 @@ it('throws what the command refuses, and begins nothing that is aborted', async 
   await expect(cloister.simulate({}, { ...controls, signal }).result()).rejects.toThrow('not now');
 });
 
-it('has types that the product keeps', () => {
+it('declares public types that match the internal ones', () => {
   expectTypeOf<Task>().toEqualTypeOf<cloister.Task>();
   expectTypeOf<RunEvent>().toExtend<cloister.Event | cloister.RunResult>();
   expectTypeOf<ReturnType<typeof plainPrediction>>().toExtend<cloister.Prediction>();

@@ -22,7 +22,7 @@ function policy(version: number, ...more: readonly string[]): string {
   });
 }
 
-it('needs each hospital’s approval for other software, and none for other dates', async () => {
+it('needs each hospital’s approval if a new policy changes the software, but not if it changes only the dates', async () => {
   const study = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'], rounds: 1 });
   const { folder } = study;
   writeFileSync(study.policyFile, policy(1));

@@ -155,7 +155,7 @@ it('deletes the noise key when the hospital leaves, even if the server cannot be
   expect(existsSync(key)).toBe(false);
 });
 
-it('confines itself before it reads a file to suggest its columns', async () => {
+it('suggests the columns of a file when it runs as its own process', async () => {
   const { exitCode, last } = await new HospitalAtWork(50, 8).start(words('train --data notes.csv')).ended;
   expect([exitCode, last.message]).toEqual([2, expect.stringContaining('--text note --person patient --label COLUMN')]);
 });

@@ -76,24 +76,27 @@ it.each([
     '--cut 1 --epochs 1 --no-words',
     /hidden states[^\n]* its label, [^.]*\. All of this can be read by the server/,
   ],
-])('%s shows none of her words, and her label only where the terms say so', async (_, flags, statement) => {
-  const { files, found, showsHerLabel, terms } = await searchStudy(flags, canaryLetters(6));
-  expect(files.filter((file) => file.startsWith('study/results/'))).toEqual(
-    expect.arrayContaining([expect.stringMatching(/README\.md$/), expect.stringMatching(/report\.html$/)]),
-  );
-  expect(found).toEqual([]);
-  expect(showsHerLabel).toBe(statement !== null);
-  expect(terms).toMatch(statement ?? /^Sent/m);
-});
+])(
+  '%s reveals none of the canary patient’s words, and her label only if the terms say so',
+  async (_, flags, statement) => {
+    const { files, found, showsHerLabel, terms } = await searchStudy(flags, canaryLetters(6));
+    expect(files.filter((file) => file.startsWith('study/results/'))).toEqual(
+      expect.arrayContaining([expect.stringMatching(/README\.md$/), expect.stringMatching(/report\.html$/)]),
+    );
+    expect(found).toEqual([]);
+    expect(showsHerLabel).toBe(statement !== null);
+    expect(terms).toMatch(statement ?? /^Sent/m);
+  },
+);
 
-it('shows her words, but no identifier, only to the enclave of a split study, as its terms say', async () => {
+it('reveals the canary’s words, but no identifier, only to the enclave of a split study, as its terms say', async () => {
   const { found, inParts, terms } = await searchStudy('--cut 1 --epochs 1', canaryLetters(6));
   expect(new Set(inParts)).toEqual(new Set(['concealed', 'zorvanitis', 'bridegroom']));
   expect(found).toEqual(inParts);
   expect(terms).toMatch(/its words in alphabetical order[^\n]* read by the server/);
 });
 
-it('lists her words, but no identifier, if her letters count as many people; terms and card say so', async () => {
+it('lists the canary’s words, but no identifier, if her letters count as many people; the terms and the card say so', async () => {
   const { files, found, terms, read } = await searchStudy(
     '--together steps --adapter head',
     canaryLetters(12, canary.label, true),
@@ -106,7 +109,7 @@ it('lists her words, but no identifier, if her letters count as many people; ter
   expect(read(expectDefined(card, 'card'))).toMatch(/word_head\.safetensors` lists the words/);
 });
 
-it('leaves no trace of her in a run, its export and report, the stored data, the audit log or the certificate of her withdrawal', async () => {
+it('leaves no trace of the canary in a run, its export and report, stored data, the audit log or her withdrawal certificate', async () => {
   const here = new HospitalAtWork(60, 8);
   appendFileSync(here.file, `${canaryLetters(6, 'south').join('\n')}\n`);
   await here.register({});

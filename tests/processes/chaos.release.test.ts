@@ -21,7 +21,7 @@ const ways: readonly (readonly [string, readonly number[], StudyChanges])[] = [
 ];
 
 test.each(ways)(
-  'whatever is killed, cut or altered, a study in %s ends with the bits of an undisturbed one and counts everybody once',
+  'despite injected faults, a study in %s ends with a bit-identical adapter and counts no contribution twice',
   async (_, seeds, way) => {
     const study = await makeStudyOnDisk(temporaryFolder(), { ...choices, ...way });
     const { hospitals, rounds } = study.terms;

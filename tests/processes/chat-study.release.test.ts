@@ -16,7 +16,7 @@ import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { wordsOf } from '../support/command-words.ts';
 
-it('goes on from an earlier adapter, at a hospital that holds the model in 8 bits', async () => {
+it('continues from an earlier adapter, at a hospital that holds the model in 8 bits', async () => {
   const folder = temporaryFolder();
   await writeChats(folder);
   const path = join(folder, 'rows.jsonl');

@@ -11,14 +11,17 @@ it.each([
   ['differential privacy in synchronous training', '--recommended --epsilon 8', /noise-key$/],
   ['shielded training with P-tuning v2', '--together rounds --shielded --adapter prefix', /training\.0$/],
   ['split training with SPF', '--cut 1 --epochs 8 --spf 0.5', /\.part$/],
-])('%s leaves neither her nor the office’s model on the disk or in a round', async (_, flags, secret) => {
-  const { rounds, withModel } = await expectNoTraceOfHer(
-    await withdrawDuringStudy(`${flags} --model-for office`),
-    secret,
-  );
-  expect(rounds.length).toBeGreaterThan(0);
-  expect(withModel).toEqual([]);
-});
+])(
+  '%s leaves neither the withdrawn patient nor the office’s model on the disk or in a round',
+  async (_, flags, secret) => {
+    const { rounds, withModel } = await expectNoTraceOfHer(
+      await withdrawDuringStudy(`${flags} --model-for office`),
+      secret,
+    );
+    expect(rounds.length).toBeGreaterThan(0);
+    expect(withModel).toEqual([]);
+  },
+);
 
 it('leaves no model anywhere if the server keeps it, and stops answering at the limit', async () => {
   const study = await withdrawDuringStudy('--cut 1 --epochs 8 --model-for server --query-limit 1');
@@ -30,7 +33,7 @@ it('leaves no model anywhere if the server keeps it, and stops answering at the 
   expect((await ask()).message).toContain('daily limit');
 });
 
-it('does not continue to train embeddings after her withdrawal, because two rounds would list her tokens', async () => {
+it('does not continue to train embeddings after a patient withdraws, because two rounds would reveal her tokens', async () => {
   const study = await withdrawDuringStudy('--together rounds --targets embeddings');
   expect((await study.resume()).last).toMatchObject({ code: 'versions-too-close' });
 });

@@ -16,15 +16,18 @@ import { wordsOf } from '../support/command-words.ts';
 it.each([
   ['synchronous training', '--recommended --epochs 1', /member-key\.pem$/],
   ['split training', '--cut 1 --epochs 8', /\.part$/],
-])('%s leaves neither her nor the office’s model on the disk or in a round', async (_, flags, secret) => {
-  const { rounds, withModel } = await expectNoTraceOfHer(
-    await withdrawDuringStudy(`${flags} --model-for office`),
-    secret,
-  );
-  expect([rounds.length, withModel]).toEqual([6, []]);
-});
+])(
+  '%s leaves neither the withdrawn patient nor the office’s model on the disk or in a round',
+  async (_, flags, secret) => {
+    const { rounds, withModel } = await expectNoTraceOfHer(
+      await withdrawDuringStudy(`${flags} --model-for office`),
+      secret,
+    );
+    expect([rounds.length, withModel]).toEqual([6, []]);
+  },
+);
 
-it('lets a hospital use the office’s model, but not take it', async () => {
+it('lets a hospital use the office’s model, but not export it', async () => {
   const study = await withdrawDuringStudy('--together rounds --model-for office');
   const { at, unlock } = study;
   const outcome = async (command: string) => (await study.start(command, 'home').ended).last;
@@ -119,7 +122,7 @@ it('tests a study’s model for memorisation, and lets a hospital leave without 
 });
 
 it.each(['--together rounds --epsilon 8', '--method split --cut 1 --epochs 8'])(
-  'seals a simulation with %s, whose finished run needs no passphrase',
+  'encrypts the state of a simulation with %s, whose finished run needs no passphrase',
   async (flags) => {
     const site = await hospital('classification', 'north');
     const command = `simulate --dataset notes --study pilot --model ${site.model} --hospitals 2 --rounds 6 --no-local --threads 1 --out run ${flags}`;

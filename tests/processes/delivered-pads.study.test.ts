@@ -48,7 +48,7 @@ async function padStudy(flags: string) {
   return { folder, start, run, joinAs, paths };
 }
 
-it('waits for books that are missing or too small, and then trains with the whole recipe', async () => {
+it('waits while pad books are missing or too small, and then trains with the recommended recipe', async () => {
   const { folder, start, run, joinAs, paths } = await padStudy('--recommended --rounds 2 --epochs 1');
   expect(await start('serve study/send/wards.cloister-server').ended).toMatchObject({
     code: 2,

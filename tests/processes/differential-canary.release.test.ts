@@ -14,7 +14,7 @@ const [head, tuned, simulated] = [
 const withWords = ['classification', 'pair', 'context', 'multi-label'] as const;
 const refused = { code: 'versions-too-close' };
 
-describe('neither a released model nor its difference from its replacement lists her words', () => {
+describe('neither a released model nor its difference from its replacement reveals the canary patient’s words', () => {
   it.each([
     ...withWords.map((task) => [task, head, 'isolation'] as const),
     ['classification', tuned, 'north'],
@@ -51,7 +51,7 @@ describe('neither a released model nor its difference from its replacement lists
   );
 });
 
-it('a second version of trained embeddings would list her words, and does not leave', async () => {
+it('a second version of trained embeddings would reveal her words, so its export is refused', async () => {
   const site = await hospital('spans', 'north');
   await site.run(`${tuned} --batch 64 --warmup 0 --dropout 0 --rank 24 --targets embeddings`, 'run');
   await site.share('run', 'before');
@@ -64,7 +64,7 @@ it('a second version of trained embeddings would list her words, and does not le
 });
 
 it.each(['train', 'simulate --hospitals 2 --no-local'])(
-  'the extractor of %s does not list the only letter without a cue, and its second version does not leave',
+  'the extractor of %s does not reveal the only letter without a cue, and its second version cannot be exported',
   async (command) => {
     const site = await hospital('fields', 'north');
     await site.run(command, 'run');
@@ -77,7 +77,7 @@ it.each(['train', 'simulate --hospitals 2 --no-local'])(
 );
 
 it.each(['train', 'simulate --hospitals 2 --no-local'])(
-  'the extractor of %s does not list the only patient with an option',
+  'the extractor of %s does not reveal the only patient with an option',
   async (command) => {
     const site = await hospital('fields');
     await site.run(command, 'run');
@@ -86,7 +86,7 @@ it.each(['train', 'simulate --hospitals 2 --no-local'])(
   },
 );
 
-it('keeps the words of a replacement if the original has not left, and then holds the original back', async () => {
+it('keeps the word head of a replacement if the original was never exported, and then refuses to export the original', async () => {
   const site = await hospital('classification');
   await site.run(head, 'run');
   const { text } = await site.withdrawAndRetrain();

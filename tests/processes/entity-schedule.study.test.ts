@@ -14,7 +14,7 @@ import { readStudyFiles } from '../../src-enclave/federation/server/study-files.
 it.each([
   ['--together steps', 'step', 162],
   ['--cut 1', 'server-step', 320],
-])('with %s, 80 lists are read 16 times', async (mode, kind, steps) => {
+])('with %s, trains for 16 epochs on 80 rows of entity lists', async (mode, kind, steps) => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   const spans = [0, 6].map((start) => ({ start, end: start + 5, label: 'Sign' }));

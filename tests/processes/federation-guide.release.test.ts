@@ -33,7 +33,7 @@ function command(part: string): readonly string[] {
   return (line.match(/"[^"]*"|\S+/g) ?? []).slice(1).map((word) => word.replaceAll('"', ''));
 }
 
-it('leads from nothing to the model', async () => {
+it('runs the commands of the federation guide from start to finish', async () => {
   const folder = temporaryFolder();
   const home = join(folder, 'home');
   prepareStore(home);

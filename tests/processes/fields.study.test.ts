@@ -164,7 +164,7 @@ it('imports forms only with their dates kept, and stores no text value that reda
   }
 });
 
-it('gives a simulation and a study the extractor of one site, pools its results by field, and validates it', async () => {
+it('gives a simulation and a study the same extractor as centralised training, pools its results by field, and validates it', async () => {
   const { folder, write, here, read } = setUp();
   const trained = testOf(await here(`train ${data} --schema dictionary.csv --out trained`));
   expect(await here(`simulate ${data} --schema dictionary.csv --hospitals 3 --out simulated`)).toMatchObject({

@@ -133,7 +133,7 @@ it('is refused at once if the disk cannot hold the server’s checkpoints', asyn
   });
 });
 
-it('pools the trivial responses in a real study', async () => {
+it('pools the scores of the trivial response baselines in a real study', async () => {
   const range = (from: number, to: number) => Array.from({ length: to - from }, (_, at) => from + at);
   writeFileSync(
     join(folder, 'split.json'),

@@ -49,7 +49,7 @@ async function cloister(
 }
 
 describe('cloister join with a registered dataset', () => {
-  it('learns where the records are for these terms, and says what left as two counted it', async () => {
+  it('trains only if the permission covers these terms, and the enclave and the relay count the same bytes sent', async () => {
     const study = await makeStudyOnDisk(folder, { hospitals: ['ash', 'birch'], rounds: 2 });
     writePassphrase(folder);
     const server = await startServer({ ...study, state: join(folder, 'state') });

@@ -118,7 +118,7 @@ describe('cloister join', () => {
     );
   });
 
-  it('trains with others after the terms were approved by hash, and says what left', async () => {
+  it('trains with others after the terms were approved by hash, and reports what was sent', async () => {
     const server = await served('state-good', ['--metrics', '127.0.0.1:0']);
     const [ash, birch] = ['ash', 'birch'].map((name) => invitationFile(`good-${name}`, name, server.port));
     const ends = await Promise.all(
@@ -166,7 +166,7 @@ describe('cloister join', () => {
     expect(compared.lines.findLast(({ kind }) => kind === 'alone-step')).toMatchObject({ step: 48, steps: 48 });
   });
 
-  it('trains with an accelerator, beside a hospital without one, and ends when that gives a wrong answer', async () => {
+  it('trains with an accelerator, beside a hospital without one, and stops if the accelerator returns a wrong result', async () => {
     const server = await served('state-shielded');
     const accelerator = await listenAsAccelerator('127.0.0.1:0', 1);
     const there = accelerator.address();
@@ -319,7 +319,7 @@ describe('cloister serve', () => {
     expect(await serve('refused', ...more)).toEqual(refusal(code, message));
   });
 
-  it('says where it stands while it runs, and keeps its port', async () => {
+  it('reports its status while it runs, and refuses a second server on its port', async () => {
     const server = await served('state-status');
     expect(await serve('other', '--listen', `127.0.0.1:${server.port}`)).toEqual(
       refusal('option-invalid', /Another program is listening/),
@@ -372,7 +372,7 @@ describe('cloister study and invite', () => {
     expect(errorOf(await here(['study', 'pairs', ...words]))).toEqual(refusal('run-exists', /pairs already exists/));
   });
 
-  it('keep the size of batches that was chosen', async () => {
+  it('keep the chosen batch size', async () => {
     const { lines } = await here(['study', 'chosen', ...words, '--batch', '16']);
     expect(lines[0]).toMatchObject({ terms: { recipe: { batch: 16 } } });
     expect(lines[0]).not.toHaveProperty('terms.recipe.hasSmallerBatches');

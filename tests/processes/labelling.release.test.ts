@@ -9,7 +9,7 @@ import { hasDelirium, labellingAnswers, writeUnlabelledLetters } from '../suppor
 
 const dataset = 'letters';
 
-it('loses no label that was answered when it is killed, and tests a trial on the rows put aside', async () => {
+it('loses no entered label when it is killed, and evaluates a test run on the test set', async () => {
   const [home, path] = [temporaryFolder(), join(temporaryFolder(), 'letters.csv')];
   writeUnlabelledLetters(path, 80);
   const data = await openStewardData(home);

@@ -100,35 +100,38 @@ it.each<[string, string, (metrics: Metrics) => number | undefined]>([
   ['classification --label label', 'accuracy', ({ accuracy }) => accuracy],
   ['multi-label --label codes', 'microF1', ({ microF1 }) => microF1],
   ['generation --answer answer --answers 0', 'perplexity', ({ perplexity }) => perplexity],
-])('scores %s without the leaked rows as an evaluation of the others does', async (task, measure, scoreOf) => {
-  const folder = temporaryFolder();
-  await (measure === 'perplexity' ? writeChats(folder) : writeTinyModel(join(folder, 'tiny')));
-  const rows = Array.from({ length: 48 }, (_, row) => row);
-  const isLeaked = (row: number): boolean => row >= 30 && row % 3 === 0;
-  const lines = rows.map((row) => {
-    const label = row % 2 === 0 || row === 41 ? 'clot' : 'clear';
-    const text = `Scan ${row} showed ${row % 2 === 0 ? 'a clot' : 'nothing at all'}.`;
-    return JSON.stringify({
-      mrn: isLeaked(row) ? row - 30 : row,
-      text,
-      label,
-      codes: [label, `w${row % 3}`],
-      answer: 'Rest. '.repeat(1 + (row % 5)),
+])(
+  'scores %s without the leaked rows, matching an evaluation of only the other rows',
+  async (task, measure, scoreOf) => {
+    const folder = temporaryFolder();
+    await (measure === 'perplexity' ? writeChats(folder) : writeTinyModel(join(folder, 'tiny')));
+    const rows = Array.from({ length: 48 }, (_, row) => row);
+    const isLeaked = (row: number): boolean => row >= 30 && row % 3 === 0;
+    const lines = rows.map((row) => {
+      const label = row % 2 === 0 || row === 41 ? 'clot' : 'clear';
+      const text = `Scan ${row} showed ${row % 2 === 0 ? 'a clot' : 'nothing at all'}.`;
+      return JSON.stringify({
+        mrn: isLeaked(row) ? row - 30 : row,
+        text,
+        label,
+        codes: [label, `w${row % 3}`],
+        answer: 'Rest. '.repeat(1 + (row % 5)),
+      });
     });
-  });
-  const write = (name: string, test: readonly number[]) =>
-    writeFileSync(join(folder, name), JSON.stringify({ train: rows.slice(0, 30), test }));
-  writeFileSync(join(folder, 'rows.jsonl'), lines.join('\n'));
-  write('all.json', rows.slice(30));
-  write(
-    'others.json',
-    rows.slice(30).filter((row) => !isLeaked(row)),
-  );
-  const run = (line: string) => runIn(folder, `${line} --data rows.jsonl --text text --task ${task}`);
-  const { test } = await run('train --epochs 1 --split all.json --out run');
-  const { test: others } = await run('evaluate --adapter run --split others.json');
-  const score = expect.closeTo((others && scoreOf(others)) ?? NaN, 2);
-  expect(test?.leakage).toMatchObject({ rows: 6, patientColumn: 'mrn', without: { examples: 12, measure, score } });
-  rmSync(join(folder, 'all.json'));
-  expect((await run('evaluate --adapter run')).warnings).toEqual(['split-differs']);
-});
+    const write = (name: string, test: readonly number[]) =>
+      writeFileSync(join(folder, name), JSON.stringify({ train: rows.slice(0, 30), test }));
+    writeFileSync(join(folder, 'rows.jsonl'), lines.join('\n'));
+    write('all.json', rows.slice(30));
+    write(
+      'others.json',
+      rows.slice(30).filter((row) => !isLeaked(row)),
+    );
+    const run = (line: string) => runIn(folder, `${line} --data rows.jsonl --text text --task ${task}`);
+    const { test } = await run('train --epochs 1 --split all.json --out run');
+    const { test: others } = await run('evaluate --adapter run --split others.json');
+    const score = expect.closeTo((others && scoreOf(others)) ?? NaN, 2);
+    expect(test?.leakage).toMatchObject({ rows: 6, patientColumn: 'mrn', without: { examples: 12, measure, score } });
+    rmSync(join(folder, 'all.json'));
+    expect((await run('evaluate --adapter run')).warnings).toEqual(['split-differs']);
+  },
+);

@@ -16,7 +16,7 @@ import { adapterDigest } from '../support/cli-runs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
-it('shares one noise, takes the steps that ε was planned for, and goes on to the same bits', async () => {
+it('takes the DP-SGD steps that ε was planned for under secure aggregation, and resumes to a bit-identical adapter', async () => {
   const folder = temporaryFolder();
   writeSmallData(folder, { train: 36, validation: 0, test: 8 });
   const choices = {
@@ -66,7 +66,7 @@ it('shares one noise, takes the steps that ε was planned for, and goes on to th
   expect(losses).toEqual([0, 0, 0, 0]);
 });
 
-it('makes studies that mean what they meant, and says what their server sees', async () => {
+it('keeps the meaning of existing study flags, and says what the server can see', async () => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   const about = '--title T --office O --purpose P --licence MIT --simulated --max-tokens 16'.split(' ');

@@ -54,7 +54,7 @@ it.each([
   expect(federated?.microF1).toBeGreaterThan(0.8);
 });
 
-it.each(['mean', 'secure'])('fits the head first where hospitals train in steps, combined as %s', async (rule) => {
+it.each(['mean', 'secure'])('fits the head first in synchronous training, with %s aggregation', async (rule) => {
   // With the few steps of one pass alone, it learns next to nothing.
   const { federated } = await resultOf(
     'simulate',
@@ -63,7 +63,7 @@ it.each(['mean', 'secure'])('fits the head first where hospitals train in steps,
   expect(federated?.microF1).toBeGreaterThan(0.9);
 });
 
-it('is measured again, reported and put to use with the thresholds that training chose', async () => {
+it('uses the thresholds chosen in training for evaluation, the report and predictions', async () => {
   const { test } = await resultOf('train', '--model tiny --epochs 1 --out run');
   expect(test?.microF1).toBeGreaterThan(0.95);
   expect((await resultOf('evaluate', '--model tiny --adapter run')).test?.byLabel).toEqual(test?.byLabel);

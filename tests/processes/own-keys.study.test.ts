@@ -32,7 +32,7 @@ async function withOthers(flags: string, ash: { membersCode?: string } = {}, clo
   return { ...study, others, sentByAsh };
 }
 
-it('an office that plays the server and the other hospitals gets only a public key from a hospital that compares the code', async () => {
+it('an office posing as the server and the other hospitals gets only a public key from a hospital that compares the code', async () => {
   const ash = { membersCode: 'ask' };
   const study = await withOthers('--unattested --adapter head --feasibility --results pooled', ash);
   // The real hospitals either have no code, or have one over other keys.
@@ -58,7 +58,7 @@ it.each([
   ['the linear stage', '--together steps --adapter head'],
   ['rounds', rounds],
   ['counts', `${rounds} --feasibility`],
-])('in %s, a hospital adds to no sum with a key that is not the member’s own', async (sum, flags) => {
+])('in %s, a hospital contributes to no sum in which a key does not belong to its member', async (sum, flags) => {
   // oxlint-disable-next-line typescript/unbound-method -- It is called with the object that its replacement was called on.
   const { credentials } = OwnKeys.prototype;
   // Birch knows the hospitals' secret, but signs with a key that the code does not cover.

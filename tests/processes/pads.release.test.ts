@@ -15,7 +15,7 @@ import { makeStudyOnDisk, simulatedPolicy } from '../support/federation/study-on
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { builtProgram } from '../support/built-programs.ts';
 
-it('a study that asks for pads sends under them, and stops when a hospital has none', async () => {
+it('a study that requires one-time pads uses them, and refuses a hospital without its own pad book', async () => {
   const folder = temporaryFolder();
   const study = await makeStudyOnDisk(folder, { hospitals: ['ash', 'birch'], rounds: 2, channel: 'pad' });
   for (const side of ['pads', 'own']) mkdirSync(join(folder, side));
@@ -51,7 +51,7 @@ it('a study that asks for pads sends under them, and stops when a hospital has n
 it.each([
   ['of the stated size, a study has the linear stage', true],
   ['too small for the linear stage, a study of release 0.4.0 finishes without it', false],
-])('with a book %s', async (_, isLarge) => {
+])('with a pad book %s', async (_, isLarge) => {
   const folder = temporaryFolder();
   const stop = new AbortController();
   onTestFinished(() => stop.abort());

@@ -32,7 +32,7 @@ it.each([
   'train --epochs 1',
   'simulate --hospitals 2 --rounds 1 --no-local',
   'simulate --hospitals 2 --rounds 1 --no-local --method split',
-])('%s learns the adapter of the joined file', async (command) => {
+])('%s learns the same adapter with --patient-level as from a file of joined notes', async (command) => {
   const { run, at, read } = await place();
   await run(`${command} ${training} --data notes.csv --patient-level --out patients`);
   await run(`${command} ${training} --data joined.csv --out joined`);

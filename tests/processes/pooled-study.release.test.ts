@@ -20,7 +20,7 @@ import { wordsOf } from '../support/command-words.ts';
 
 const lastOf = (text: string): unknown => JSON.parse(text.trim().split('\n').at(-1) ?? '');
 
-it('gives the office the figures of all test rows in one place', async () => {
+it('gives the office the same metrics as a centralised evaluation of all test rows', async () => {
   const folder = temporaryFolder();
   const store = join(folder, 'store');
   const here = async (line: string) => lastOf((await cliHere(wordsOf(line), folder, store)).lines.join('\n'));

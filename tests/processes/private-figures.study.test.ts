@@ -11,7 +11,7 @@ import { writeTinyModel } from '../support/tiny-model.ts';
 
 const range = (start: number, length: number): number[] => Array.from({ length }, (_, at) => start + at);
 
-it('isolates no hospital, and warns hospitals before they train', async () => {
+it('reveals no single hospital’s results, and warns hospitals before they train', async () => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   writeSmallData(folder, { train: 200, validation: 0, test: 0 });

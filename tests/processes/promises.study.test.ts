@@ -300,7 +300,7 @@ async function inStudy(here: HospitalAtWork, has: Has): Promise<Outcome> {
   return 'kept';
 }
 
-describe('what is promised', () => {
+describe('the promised protections', () => {
   // The hardware self-tests take longer than the training, so their results are passed on from test to test.
   let selfTests = '';
   beforeAll(() => {
@@ -309,19 +309,22 @@ describe('what is promised', () => {
   });
   afterAll(() => rmSync(selfTests, { recursive: true, force: true }));
 
-  it('is walked through for every value of every kind', () => {
+  it('are tested with every value of every option', () => {
     expect(all).toEqual(expect.arrayContaining(Object.keys(covering)));
     expect(new Set(Object.keys(covering).flatMap(words))).toEqual(new Set(all.flatMap(words)));
   });
 
-  it.each(isSoak ? soakSample(all) : Object.keys(covering))('is kept or refused in words: %s', async (combination) => {
-    const has: Has = (word) => words(combination).includes(word);
-    const here = new HospitalAtWork(people, has('windows') ? 300 : 20);
-    const modelsOf = (home: string): string => join(here.folder, home, 'models');
-    for (const home of ['home', 'birch', 'cedar']) cpSync(selfTests, modelsOf(home), { recursive: true });
-    const outcome = await (has('study') ? inStudy : onThisComputer)(here, has);
-    for (const name of globSync('.*.json', { cwd: modelsOf('home') }))
-      cpSync(join(modelsOf('home'), name), join(selfTests, name));
-    expect(outcome).toBe(covering[combination] ?? outcome);
-  });
+  it.each(isSoak ? soakSample(all) : Object.keys(covering))(
+    'hold, or the run is refused with a reason: %s',
+    async (combination) => {
+      const has: Has = (word) => words(combination).includes(word);
+      const here = new HospitalAtWork(people, has('windows') ? 300 : 20);
+      const modelsOf = (home: string): string => join(here.folder, home, 'models');
+      for (const home of ['home', 'birch', 'cedar']) cpSync(selfTests, modelsOf(home), { recursive: true });
+      const outcome = await (has('study') ? inStudy : onThisComputer)(here, has);
+      for (const name of globSync('.*.json', { cwd: modelsOf('home') }))
+        cpSync(join(modelsOf('home'), name), join(selfTests, name));
+      expect(outcome).toBe(covering[combination] ?? outcome);
+    },
+  );
 });

@@ -63,7 +63,7 @@ async function openApp() {
   };
 }
 
-it('refuses each kind of false evidence, and ends with the same adapter after that, spent pad books, a pause and a crash', async () => {
+it('refuses each kind of forged evidence, and gives the same adapter after that, used-up pad books, a pause and a crash', async () => {
   const { runs, until, adapterOf, hasPads, spendPad, crash } = await openApp();
   const choice = { ...demo, rounds: 6 };
   const expected = await adapterOf(await runs().start({ ...choice, usesProtocol: false }));

@@ -68,7 +68,7 @@ it('takes the codes from a dictionary if the model has learned labels', async ()
   expect(await predict(`${toRedcap} --schema dictionary.csv`)).toContain('does not fit its field');
 });
 
-it('takes letter 10 after letter 2, and names the order', async () => {
+it('sorts letter 10 after letter 2, and reports the order that it used', async () => {
   const { predict, rows } = await trained('last-letter-is-not-the-latest', '--data letters.csv --label weight_kg');
   expect(await predict('--data new --text text --id folder --per-patient last')).toContain('letters-ordered');
   expect(rows()).toMatchObject([{ id: 'p1', letters: '3', weight_kg: '80.5' }]);

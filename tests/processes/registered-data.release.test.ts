@@ -92,7 +92,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const federation = ['--study', 'pilot', '--hospitals', '2', '--partition', 'iid', '--no-local', '--epochs', '1'];
 
 describe('a registered dataset', () => {
-  it('is trained on and tested by its name, and every use is written down', async () => {
+  it('is trained on and evaluated by name, and every use is recorded', async () => {
     resultOf(await run('train', ['--study', 'pilot', '--epochs', '1', '--out', 'alone']));
     const evaluated = resultOf(await run('evaluate', ['--study', 'pilot', '--adapter', 'alone']));
     expect(evaluated.test?.examples).toBeGreaterThan(5);
@@ -147,7 +147,7 @@ describe('a registered dataset', () => {
     });
   }, 240_000);
 
-  it('is learned from within its privacy budget, and not without noise', async () => {
+  it('allows training only with differential privacy and within its privacy budget', async () => {
     const account = async (...words: string[]) =>
       z
         .object({ epsilon: z.number(), budget: z.number().nullable(), withoutNoise: z.int() })
@@ -165,7 +165,7 @@ describe('a registered dataset', () => {
     expect(await account()).toEqual(spent);
   }, 240_000);
 
-  it('leaves no word of its rows in anything that was written or said', async () => {
+  it('leaks no word of its rows into any file or output', async () => {
     const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
     const paths = files.map((entry) => join(entry.parentPath, entry.name));
     const own = new Set(['data.csv', 'passphrase.txt'].map((name) => join(folder, name)));

@@ -5,7 +5,7 @@ import { runChaos } from '../support/federation/chaos.ts';
 import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('takes three hospitals to one adapter, though one is killed on the way, and the server knows no numbers of theirs', async () => {
+it('gives three hospitals the same adapter with secure aggregation, although one is killed during the round', async () => {
   const study = await makeStudyOnDisk(temporaryFolder(), {
     hospitals: ['ash', 'birch', 'cedar'],
     minimumHospitals: 3,

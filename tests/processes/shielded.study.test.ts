@@ -40,7 +40,7 @@ const losses = ({ events }: CliEnd): readonly number[] =>
   events.flatMap((event) => (event.kind === 'step' ? [event.loss] : []));
 
 describe('cloister train --shielded', () => {
-  it('learns what plain training on the same weights learns, and the record says how', async () => {
+  it('has the same losses as unshielded training on the same weights, and records the shielding', async () => {
     const plain = await train('plain', ['--weights', 'int8']);
     const shielded = await train('shielded', ['--shielded']);
     expect(resultOf(shielded).environment.engine).toMatch(/shielded$/);
@@ -56,7 +56,7 @@ describe('cloister train --shielded', () => {
     expect(Math.max(...differences)).toBeLessThan(1e-3);
   });
 
-  it('ends with the same bits whatever the masks were, also when it was stopped and continued', async () => {
+  it('gives a bit-identical adapter with another source of pads, also after a stop and a resume', async () => {
     const isEnough = (event: RunEvent): boolean => event.kind === 'step' && event.step === 4;
     const masks = ['--shielded', '--masks', 'two-accelerators'];
     const stopped = await runCli(words('stopped', masks), { folder, stopAt: { signal: 'SIGINT', event: isEnough } });
@@ -114,12 +114,12 @@ describe('cloister accelerator', () => {
     expect(readFileSync(file, 'utf8')).toBe('no key');
   });
 
-  it('computes for a run elsewhere, which ends with the same bits', async () => {
+  it('computes for a remote run, which ends with a bit-identical adapter', async () => {
     resultOf(await train('remote', ['--shielded', '--accelerator', address]));
     expect(adapterDigest(join(folder, 'remote'))).toBe(adapterDigest(join(folder, 'shielded')));
   });
 
-  it('that gives a wrong answer ends the run, and the audit log names run and layer', async () => {
+  it('that returns a wrong result ends the run, and the audit log names the run and the layer', async () => {
     // The real one, with a bit of its answers flipped on the way once the first matrices are loaded.
     let seen = 0;
     const wire = await alteredWire(Number(address.split(':')[1]), (piece) => {

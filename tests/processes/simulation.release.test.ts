@@ -55,7 +55,7 @@ describe.each([
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('tells the same and ends with the same bits as one inside of one process', async () => {
+  it('emits the same events and gives a bit-identical adapter as a simulation in one process', async () => {
     const choices = simulateSchema.parse({
       data: join(folder, 'data.csv'),
       split: join(folder, 'split.json'),
@@ -90,7 +90,7 @@ describe.each([
   });
 
   it.runIf(isStruck(together))(
-    'reaches the same adapter when everything happens to it, and says what happened',
+    'reaches the same adapter with every fault injected, and reports each fault',
     async () => {
       const end = await runCli(['simulate', ...flags, '--out', 'faults', '--faults', 'all'], { folder });
       resultOf(end);
@@ -102,14 +102,14 @@ describe.each([
     },
   );
 
-  it('marks what it leaves as simulated', () => {
+  it('marks its output as simulated', () => {
     const federation = join(folder, 'calm/federation');
     expect(readFileSync(join(federation, 'study.json'), 'utf8')).toContain('SIMULATED');
     expect(existsSync(join(federation, 'hospital-1/SIMULATED-adapter/adapter_model.safetensors'))).toBe(true);
   });
 });
 
-it('hospitals learn from the rows that were dealt, read in the way that was said', async () => {
+it('hospitals train on their assigned rows, with the given encoding and redaction', async () => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   // An encoding that no bytes give away, answers in two spellings, a name in each text, and more rows than are wanted.

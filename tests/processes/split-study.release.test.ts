@@ -62,7 +62,7 @@ async function activationsSent(app: OpenApp): Promise<number> {
 const hasSent = ({ progress }: StudyView): boolean => progress.phase === 'waiting-result';
 
 describe('a study that splits the model', () => {
-  it('sends hidden states once, whatever pauses it, and answers questions in the end', async () => {
+  it('sends hidden states once despite interruptions, and answers queries when it has finished', async () => {
     const server = await served('state');
     const url = `ws://127.0.0.1:${server.port}`;
     const app = await openApp();
@@ -104,7 +104,7 @@ describe('a study that splits the model', () => {
     expect((await app.api.studies.list()).map(({ state }) => state)).toEqual(['finished']);
   });
 
-  it('gives hospitals the model, which each can compare with training alone', async () => {
+  it('gives hospitals the model, which each can compare with local-only training', async () => {
     const own = join(folder, 'given');
     const split = { cut: 1, format: 'fp32', noise: 0 } as const;
     const given = await makeStudyOnDisk(own, { hospitals: ['ash', 'birch'], rounds: 1, recipe: { ...recipe, split } });
@@ -140,7 +140,7 @@ describe('a study that splits the model', () => {
     expect(existsSync(cache)).toBe(false);
   });
 
-  it('sends nothing to a server without hardware, whatever the policy lets pass', async () => {
+  it('sends no hidden states to a server with simulated evidence, whatever the policy allows', async () => {
     const own = join(folder, 'hardware');
     const hardware = await makeStudyOnDisk(own, { hospitals: ['ash', 'birch'], isSimulated: false, recipe });
     const server = await falseServer('honest', simulatedPolicy);

@@ -57,7 +57,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('trains step by step as if the data lay in one place', () => {
+it('has the same loss at every step as centralised training', () => {
   const { events } = plain;
   const losses = (setting: string): readonly number[] =>
     events.flatMap((event) => (event.kind === 'step' && event.setting === setting ? [event.loss] : []));
@@ -85,7 +85,7 @@ function optionsOf(out: string): SimulateOptions {
   return resolveRunOptions('simulate', choices, { cores: 1, storeRoot: join(folder, 'store'), given: [] });
 }
 
-it('ends with the same bits inside of one process, as the app runs it', async () => {
+it('gives a bit-identical adapter in one process, as the app runs it', async () => {
   for await (const event of simulate(optionsOf('here'), new AbortController().signal)) expect(event.kind).toBeDefined();
   expect(adapterDigest(join(folder, 'here'))).toBe(adapterDigest(join(folder, 'run')));
   expect(recordedEvents(join(folder, 'here')).slice(0, -1)).toEqual(recordedEvents(join(folder, 'run')).slice(0, -1));
@@ -204,7 +204,7 @@ ids = torch.tensor([json.loads(sys.argv[3])])
 print(json.dumps(model(ids).last_hidden_state.flatten().tolist()))
 `;
 
-it('is then used by PEFT as it is here', async ({ skip }) => {
+it('gives the same outputs in PEFT after the merge', async ({ skip }) => {
   skip(!existsSync(join(folder, 'merged')) || !hasModules('torch', 'peft'), 'python3 has no torch and PEFT');
   const ids = [2, 40, 41, 99, 3];
   const words = ['-c', peftScript, 'merged', 'plain/adapter', JSON.stringify(ids)];

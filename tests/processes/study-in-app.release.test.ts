@@ -138,7 +138,7 @@ describe('a study in the app', () => {
     expect((await app.api.audit.egress())[0]).toMatchObject({ study: study.terms.id, mismatches: 0 });
   });
 
-  it('goes on where it was when the program is started again, and waits when the gate is closed', async () => {
+  it('resumes after the app restarts, and waits while the network connection is off', async () => {
     const home = temporaryFolder();
     const server = await served('state-again');
     const url = `ws://127.0.0.1:${server.port}`;
@@ -164,7 +164,7 @@ describe('a study in the app', () => {
     expect(await second.api.studies.list()).toEqual([]);
   });
 
-  it('learns from a registered dataset under its permission, and leaves out who was withdrawn on the way', async () => {
+  it('trains on a registered dataset under its permission, and leaves out patients who withdraw during the study', async () => {
     const home = temporaryFolder();
     const server = await served('state-registered');
     const url = `ws://127.0.0.1:${server.port}`;
@@ -223,7 +223,7 @@ describe('a study in the app', () => {
     expect(await readFile(join(saved, 'README.md'), 'utf8')).toContain('has since been withdrawn (WC-0001)');
   });
 
-  it('stands still after a withdrawal that stops it, until a person lets it go on without the rows', async () => {
+  it('stops after a withdrawal, until the user resumes it without the withdrawn rows', async () => {
     const home = temporaryFolder();
     // Nobody listens there: it waits for its server, and nothing is learned.
     const url = `ws://127.0.0.1:${await refusingPort()}`;

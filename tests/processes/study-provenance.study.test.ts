@@ -6,7 +6,7 @@ import { eventsOfFolder } from '../../src-enclave/security/storage/study-events.
 import { openSite, wardColumns, wardRows } from '../support/provenance-site.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 
-it('gives the office the ε of the whole lineage, and the hospital no claim and no baseline', async () => {
+it('gives the office the ε of the whole lineage, and the hospital no privacy guarantee and no baseline', async () => {
   const site = await openSite();
   writeFileSync(site.at('rows.csv'), wardRows(90));
   const rows = ['--data', 'rows.csv', '--text', 'note', '--label', 'ward', '--threads', '1'];

@@ -17,7 +17,7 @@ import { cacheAssertions } from '../support/cached-assertions.ts';
 cacheAssertions();
 
 it.each(taskNames.filter(hasTarget))(
-  'predicts the test rows of the task %s, and trusts none of so few',
+  'predicts the test rows of the task %s, and marks no prediction as reliable with so few',
   async (task) => {
     const site = await hospital(task, 'north');
     const isLinear = task !== 'spans' && !isGenerative(task);

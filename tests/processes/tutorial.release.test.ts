@@ -22,7 +22,7 @@ function run(folder: string, command: string): string {
   });
 }
 
-it('leads from a file to predictions and a simulation', async () => {
+it('runs the tutorial from a file to predictions and a simulation', async () => {
   const folder = temporaryFolder();
   const rows = Array.from({ length: 200 }, (_, row) =>
     row % 3 === 0 ? `${row},A clot in the calf vein on day ${row}.,yes` : `${row},A dry cough since day ${row}.,no`,
@@ -43,7 +43,7 @@ it('leads from a file to predictions and a simulation', async () => {
   expect(['mine/report.html', 'predictions.csv'].filter((name) => !existsSync(join(folder, name)))).toEqual([]);
 }, 600_000);
 
-it('trains a generative model with both methods, and asks it', async () => {
+it('trains a generative model with both methods, and queries it', async () => {
   const folder = temporaryFolder();
   const model = join(folder, 'decoder');
   await writeRandomModel(model, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));

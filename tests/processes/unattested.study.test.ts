@@ -82,32 +82,35 @@ it.each([
   `${modes.linear} --feasibility --results pooled`,
   modes.rounds,
   '--epsilon 8 --minimum 3 --epochs 1 --rounds 1',
-])('an honest server completes the study with %s, and reads nothing of one hospital', async (flags) => {
-  const study = studyOf(flags);
-  const { hospitals: parts, officeNews } = await recordStudy(study);
-  for (const { logged, events } of parts.values()) {
-    expect(logged.map(({ protection }) => protection)).toContain('secure-sum');
-    expect(logged.filter(({ readers, minContributors }) => readers.includes('server') && minContributors < 3)).toEqual(
-      [],
+])(
+  'an honest server completes the study with %s, and cannot read any single hospital’s contribution',
+  async (flags) => {
+    const study = studyOf(flags);
+    const { hospitals: parts, officeNews } = await recordStudy(study);
+    for (const { logged, events } of parts.values()) {
+      expect(logged.map(({ protection }) => protection)).toContain('secure-sum');
+      expect(
+        logged.filter(({ readers, minContributors }) => readers.includes('server') && minContributors < 3),
+      ).toEqual([]);
+      expect(events.find(({ kind }) => kind === 'verified')).toMatchObject({ proof: { class: 'unattested' } });
+    }
+    const saved = officeNews.flatMap((news) => (news.kind === 'saved' ? news.folder : [])).at(-1) ?? '';
+    expect(saved).not.toContain('SIMULATED');
+    expect(readFileSync(join(saved, 'README.md'), 'utf8')).toMatch(
+      /The server was not attested\. Its operator[^]*on a server that was not attested/,
     );
-    expect(events.find(({ kind }) => kind === 'verified')).toMatchObject({ proof: { class: 'unattested' } });
-  }
-  const saved = officeNews.flatMap((news) => (news.kind === 'saved' ? news.folder : [])).at(-1) ?? '';
-  expect(saved).not.toContain('SIMULATED');
-  expect(readFileSync(join(saved, 'README.md'), 'utf8')).toMatch(
-    /The server was not attested\. Its operator[^]*on a server that was not attested/,
-  );
-  expect(readFileSync(join(saved, '../report.html'), 'utf8')).toContain('The server was not attested. Its operator');
-  const use = {
-    run: 'wards',
-    study: 'wards',
-    kind: 'join',
-    folder: join(study.folder, 'ash'),
-    hasEnded: true,
-    hasOwnAccount: false,
-  } as const;
-  expect(await hasUnattestedServer(use)).toBe(true);
-});
+    expect(readFileSync(join(saved, '../report.html'), 'utf8')).toContain('The server was not attested. Its operator');
+    const use = {
+      run: 'wards',
+      study: 'wards',
+      kind: 'join',
+      folder: join(study.folder, 'ash'),
+      hasEnded: true,
+      hasOwnAccount: false,
+    } as const;
+    expect(await hasUnattestedServer(use)).toBe(true);
+  },
+);
 
 describe.each(['steps', 'linear'] as const)('in synchronous training (%s)', (mode) => {
   const listing =
@@ -136,7 +139,7 @@ describe.each(['steps', 'linear'] as const)('in synchronous training (%s)', (mod
       listing((members, to, hash) => members.map((one) => (one.id === to ? one : invented(one.id, hash)))),
       'does not belong to that hospital',
     ],
-  ])('a server that %s gets no numbers', async (_lie, lie, reason) => {
+  ])('a server that %s gets no model update', async (_lie, lie, reason) => {
     const { ends, sentBy } = await withLyingServer(mode, lie);
     expect(await Promise.all(ends)).toEqual(hospitals.map(() => refusal(reason)));
     expect(withNumbers(hospitals.flatMap(sentBy))).toEqual([]);
