@@ -50,7 +50,7 @@ describe('the samples', () => {
     expect([...examples.validation, ...examples.test].filter(({ first }) => trained.has(first))).toEqual([]);
   });
 
-  it.each(['letters', 'notes'] as const)('give each hospital its own %s, and leave cases to test on', async (name) => {
+  it.each(['letters', 'notes'] as const)('give each hospital its own %s, and have positive test rows', async (name) => {
     const { examples, partitions } = await loadSample(name);
     const cells: string[][] = parse(readFileSync(samplePath(name)), { from: 2 });
     const hospitals = partitions.get('hospital') ?? [];
@@ -82,7 +82,7 @@ describe('the samples', () => {
     expect(readFileSync(samplePath('notes'), 'utf8')).not.toMatch(/pneumothora|pancreatitis/i);
   });
 
-  it('are what their script composes', () => {
+  it('equal the output of the script that generates them', () => {
     const folder = temporaryFolder();
     execFileSync(process.execPath, [join(import.meta.dirname, '../../build/samples/make-samples.ts'), folder]);
     expect(readdirSync(folder)).toHaveLength(15);

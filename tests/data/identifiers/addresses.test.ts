@@ -9,7 +9,7 @@ const withoutPlaces = (text: string): string =>
     .toReversed()
     .reduce((rest, { start, end }) => `${rest.slice(0, start)}_${rest.slice(end)}`, text);
 
-describe('findIdentifiers leaves nothing of an address', () => {
+describe('findIdentifiers covers the whole of an address', () => {
   it.each([
     ['Flat 3/1, 22 Byres Road, Glasgow. She rang.', '_. She rang.'],
     ['0/2, 14 Byres Road, Glasgow', '_'],
@@ -45,7 +45,7 @@ describe('findIdentifiers leaves nothing of an address', () => {
     'Kalium 4, Natrium 138. Station 4, Zimmer 12, Bett 2.',
     'Le CHU, la clinique et La Poste. El hospital.',
     'Stage 3, Boston score 7. Ward 4, Bed 2. Bristol stool type 4.',
-  ])('and takes nothing else in %j for one', (text) => {
+  ])('and finds no address in %j', (text) => {
     expect(withoutPlaces(text)).toBe(text);
   });
 });

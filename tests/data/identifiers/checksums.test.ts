@@ -22,11 +22,11 @@ describe.each([
   ['NPI', isNpi, '1234567893'],
   ['DEA number', isDeaNumber, 'AB1234563'],
 ] as const)('%s', (_name, isValid, example) => {
-  it('takes the published example', () => {
+  it('accepts the published example', () => {
     expect(isValid(example)).toBe(true);
   });
 
-  it('refuses it with another last digit, shorter, or as nonsense', () => {
+  it('refuses it with another last digit, truncated or malformed', () => {
     const others = Array.from({ length: 10 }, (_, digit) => `${example.slice(0, -1)}${digit}`);
     // Of a VIN the ninth place is the check digit, and the last has weight 2: still only one of ten fits.
     expect(others.filter((other) => isValid(other))).toEqual([example]);
@@ -36,7 +36,7 @@ describe.each([
 });
 
 describe('Medicare Beneficiary Identifier', () => {
-  it('takes the form of CMS and no other', () => {
+  it('accepts only the format that CMS defines', () => {
     expect(isMedicareNumber('1EG4TE5MK73')).toBe(true);
     for (const wrong of ['0EG4TE5MK73', '1SG4TE5MK73', '1EG4TE5MK7', '']) expect(isMedicareNumber(wrong)).toBe(false);
   });

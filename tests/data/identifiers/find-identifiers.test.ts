@@ -85,7 +85,7 @@ describe('findIdentifiers', () => {
     expect(found(text)).toEqual([]);
   });
 
-  it('knows the eighteen letters of Safe Harbor', () => {
+  it('has classes for all eighteen Safe Harbor categories (A to R)', () => {
     expect(new Set(identifierClasses.map((name) => safeHarborLetters[name]))).toEqual(
       new Set(Array.from('ABCDEFGHIJKLMNOPQR')),
     );

@@ -69,7 +69,7 @@ const kinds: Readonly<Record<string, readonly (readonly [text: string, masked: s
   ],
 };
 
-describe.each(Object.entries(kinds))('masks %s', (_kind, cases) => {
+describe.each(Object.entries(kinds))('redacts %s', (_kind, cases) => {
   it.each(cases)('%j', (text, masked) => {
     expect(defaultMasked(text)).toBe(masked);
   });
@@ -91,7 +91,7 @@ it.each([
   "On Hospital Day 2 she was seen in the Pain Clinic and the Parkinson's Clinic, then admitted to Cardiology.",
   'Vorstellung im Brustzentrum und in der Klinik für Urologie.',
   'Vive en la calle desde hace 3 años.',
-])('leaves the medicine in %j', (text) => {
+])('keeps the medical terms in %j', (text) => {
   expect(defaultMasked(text)).toBe(text);
 });
 
@@ -100,6 +100,6 @@ it.each([
   'M. Parkinson est venu avec sa fille.',
   'Mit Gruß und Dank\nM. Pfeiffer',
   'Herr GERD Meier kam.',
-])('still masks the person in %j', (text) => {
+])('still redacts the person’s name in %j', (text) => {
   expect(defaultMasked(text)).not.toMatch(/Crohn|Parkinson|Pfeiffer|GERD/);
 });

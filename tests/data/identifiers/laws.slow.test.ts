@@ -71,7 +71,7 @@ function disorders(text: string, findings: readonly Finding[]): Finding[] {
 }
 
 describe('findIdentifiers on any text', () => {
-  it('never throws, and finds in order, apart and inside the text', () => {
+  it('never throws, and returns findings that are sorted, disjoint and within the text', () => {
     fc.assert(
       fc.property(anyText, (text) => {
         expect(disorders(text, findIdentifiers(text, { minimumConfidence: 0 }))).toEqual([]);
@@ -81,7 +81,7 @@ describe('findIdentifiers on any text', () => {
   });
 
   it.each(['Aa ', 'A', '1 ', '1-', 'a@', 'a.b.', 'aa:', '王', '北京区', 'Ab, ', 'Mr. ', 'rue de la ', 'img/'])(
-    'takes time linear in a text of nothing but %j',
+    'takes linear time on a text that only repeats %j',
     (unit) => {
       const timeOf = (length: number): number => {
         const text = unit.repeat(Math.ceil(length / unit.length));
@@ -106,7 +106,7 @@ describe('findIdentifiers on any text', () => {
 });
 
 describe('settleOverlaps', () => {
-  it('leaves findings apart and uncovers no letter or digit', () => {
+  it('returns disjoint findings that still cover every letter and digit of the candidates', () => {
     fc.assert(
       fc.property(textAndCandidates, ([text, candidates]) => {
         const settled = settleOverlaps(text.replaceAll(/[[\]]/gu, ' '), candidates);
@@ -126,7 +126,7 @@ describe('settleOverlaps', () => {
 });
 
 describe('maskText', () => {
-  it('keeps everything outside the findings, and tells no length', () => {
+  it('keeps everything outside the findings, and does not reveal their lengths', () => {
     fc.assert(
       fc.property(textAndCandidates, ([text, candidates]) => {
         const findings = settleOverlaps(text, candidates);
@@ -140,7 +140,7 @@ describe('maskText', () => {
     );
   });
 
-  it('padded, keeps the length and everything outside the findings', () => {
+  it('with padding, keeps the length and everything outside the findings', () => {
     fc.assert(
       fc.property(textAndCandidates, policy, ([text, candidates], chosen) => {
         const findings = settleOverlaps(text, candidates);
@@ -156,7 +156,7 @@ describe('maskText', () => {
     );
   });
 
-  it('padded, changes nothing the second time', () => {
+  it('with padding, is idempotent', () => {
     fc.assert(
       fc.property(textAndCandidates, policy, ([text, candidates], chosen) => {
         const findings = settleOverlaps(text, candidates);
@@ -168,7 +168,7 @@ describe('maskText', () => {
   });
 
   it.each([['mask', {}] as const, ['generalise', defaultMaskPolicy] as const])(
-    'leaves nothing to find in made-up letters: %s',
+    'leaves no detectable identifier in synthetic letters: %s',
     (_name, chosen) => {
       const left = letters.flatMap((letter) => {
         const masked = maskText(letter.text, findIdentifiers(letter.text), chosen);
@@ -192,11 +192,11 @@ describe('maskText', () => {
     expect([words, padded].map(defaultMasked)).toEqual([words, padded]);
   });
 
-  it('takes the words of a mask for no label', () => {
+  it('does not treat the words of a placeholder as the label of an identifier', () => {
     expect(findIdentifiers('[RECORD NUMBER] 12000 IE, [NAME] Heparin')).toEqual([]);
   });
 
-  it('masks as a dataset was: in the style of its version, by what its steward decided', () => {
+  it('redacts as a dataset was redacted: in its version’s style and with its steward’s decisions', () => {
     const text = 'Dr. Okafor saw her on 12 March 2024.';
     const classes = [
       { class: 'date', decision: 'mask' },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { datedLines, markedLetters, scoreLetters, type Kind } from '../../support/marked-letters.ts';
 
-it('finds dates however they are written, and takes no value, dose, score or stage for one', () => {
+it('finds dates in any format, and mistakes no value, dose, score or stage for a date', () => {
   const { found, misses } = scoreLetters(datedLines());
   expect(misses).toEqual([]);
   expect(found.dates.marked).toBeGreaterThan(200);
@@ -23,7 +23,7 @@ describe.each(['seen', 'unseen', 'ordinary'] as const)('findIdentifiers in %s le
     expect(covered / marked).toBeGreaterThanOrEqual(floor);
   });
 
-  it('takes at most one word in 300 for an identifier that is none', () => {
+  it('wrongly flags at most one word in 300', () => {
     expect(score.wrong / score.words).toBeLessThan(1 / 300);
   });
 });

@@ -4,7 +4,7 @@ import { findIdentifiers } from '../../../src-enclave/data/identifiers/find-iden
 
 const found = (text: string): string[] => findIdentifiers(text).map(({ start, end }) => text.slice(start, end));
 
-describe('findIdentifiers and the names that terms bear', () => {
+describe('findIdentifiers and terms named after people or places', () => {
   it.each([
     'Delivered by Haig Ferguson forceps. A Bakri balloon was placed. Ramsay Hunt syndrome excluded.',
     'Los Angeles grade C oesophagitis. Triaged yellow (Manchester). Ivor Lewis oesophagectomy.',
@@ -27,7 +27,7 @@ describe('findIdentifiers and the names that terms bear', () => {
     'Attelle de Zimmer, spatules de Thierry, test de Grober et Buschke. Purpura de Schamberg.',
     'Abordaje de Henry, vendaje de Velpeau. Escalas de Conners y de Vanderbilt. Pupila de Marcus Gunn.',
     'Triaje de Manchester: verde. Trasladada por Cruz Roja. Fuma diez al día.',
-  ])('takes none in %j for a person or a town', (text) => {
+  ])('finds no person or town in %j', (text) => {
     expect(found(text)).toEqual([]);
   });
 
@@ -48,7 +48,7 @@ describe('findIdentifiers and the names that terms bear', () => {
     ['Frau Schüler kam mit Herrn Böller.', ['Schüler', 'Böller']],
     ['El vendaje de Tomás está limpio.', ['Tomás']],
     ['Frau Barnes schläft, Herr Kessler auch.', ['Barnes', 'Kessler']],
-  ])('still finds who is meant in %j', (text, people) => {
+  ])('still finds the real people in %j', (text, people) => {
     expect(found(text)).toEqual(people);
   });
 });

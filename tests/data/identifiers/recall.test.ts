@@ -10,12 +10,12 @@ import { scoreSets } from '../../support/marked-sets.ts';
 const lettersOf = (seed: number, count: number) => syntheticLetters(createRandom(seed, 'identifiers'), count);
 
 describe('syntheticLetters', () => {
-  it('are the same for a seed and others for another', () => {
+  it('are the same for the same seed and differ between seeds', () => {
     expect(lettersOf(1, 20)).toEqual(lettersOf(1, 20));
     expect(lettersOf(1, 20)).not.toEqual(lettersOf(2, 20));
   });
 
-  it('hold what was planted where it says, apart, of every class and language', () => {
+  it('contain disjoint planted identifiers within the text, of every class and language', () => {
     const letters = lettersOf(3, 400);
     for (const { text, planted } of letters)
       for (const [index, { start, end }] of planted.entries()) {
@@ -44,7 +44,7 @@ describe('measureRecall', () => {
   );
 
   // Measured, not promised: a change that loses names or places should be seen.
-  it.each(['name', 'place'] as const)('has not become worse at %s', (name) => {
+  it.each(['name', 'place'] as const)('has not regressed on %s', (name) => {
     const row = report.classes.find((entry) => entry.class === name);
     expect(row?.recall).toBeGreaterThanOrEqual(0.9);
     expect(row?.precision).toBeGreaterThanOrEqual(0.95);
@@ -61,14 +61,14 @@ describe('measureRecall', () => {
 });
 
 // Where these fail, the check has changed: `node tests/bench/identifiers.ts --sets FOLDER --save`.
-describe('what the app shows beside every result', () => {
+describe('the measured recall that the app shows beside every result', () => {
   const sets = process.env['CLOISTER_DATA_SETS'];
 
-  it('is of this version of the check', () => {
+  it('belongs to the current version of the identifier check', () => {
     expect(measuredRecall().version).toBe(identifierCheckVersion);
   });
 
-  it.skipIf(sets === undefined)('is what is measured on the public sets, where they are there', () => {
+  it.skipIf(sets === undefined)('equals the recall on the public datasets, if they are available', () => {
     expect(measuredRecall()).toEqual(scoreSets(sets ?? '').shown);
   });
 });

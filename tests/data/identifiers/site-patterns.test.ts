@@ -47,7 +47,7 @@ describe('compileSitePattern', () => {
     expect(() => compile(pattern)).toThrow(expect.objectContaining({ code: 'option-invalid' }));
   });
 
-  it('runs what would take for ever elsewhere in time linear in the text', () => {
+  it('runs in linear time on a pattern that would backtrack catastrophically', () => {
     const pattern = compile('(?:a+)+b');
     const timeOf = (length: number): number => {
       const since = ownMs();
@@ -59,7 +59,7 @@ describe('compileSitePattern', () => {
     expect(timeOf(4000)).toBeLessThan(20_000);
   });
 
-  it('says its name and never the text in what it throws', () => {
+  it('names the pattern in its error', () => {
     expect(() => compile('[')).toThrow(/ward/u);
   });
 });

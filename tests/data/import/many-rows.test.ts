@@ -11,7 +11,7 @@ import { signatureOf } from '../../../src-enclave/data/rows/leakage/text-signatu
 const word = fc.constantFrom(0, 1, 2, 0x7fffffff, 0x80000000, 0xffffffff);
 
 describe('RowSorter', () => {
-  it('sorts as a comparing function would, by several keys, and leaves equal rows in their order', () => {
+  it('sorts stably by several keys, as a comparator would', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(word, word), { maxLength: 40 }), (keys) => {
         const high = (row: number): number => keys[row]?.[0] ?? 0;
@@ -41,7 +41,7 @@ describe('DistinctCount', () => {
 });
 
 describe('arrangeRows', () => {
-  it('leaves no part of the split empty where each answer has few people', () => {
+  it('leaves no set of the split empty when each label has few patients', () => {
     const index = new RowIndex(60);
     for (let row = 0; row < 60; row++)
       index.add({
@@ -78,7 +78,7 @@ describe('arrangeRows', () => {
     return { index, personOf };
   }
 
-  it.each([true, false])('puts each person on one side, and alike rows where asked for (%s)', (keepsTogether) => {
+  it.each([true, false])('keeps each patient in one set, and near-duplicates too on request (%s)', (keepsTogether) => {
     const { index, personOf } = indexOf();
     const { place, people, dropped, exactPairsAcross, nearPairsAcross, groupsKeptTogether } = arrangeRows(index, {
       split: { kind: 'ratio', shares: [0.6, 0.2, 0.2], random: createRandom(1, 'split') },
@@ -100,7 +100,7 @@ describe('arrangeRows', () => {
     );
   });
 
-  it('refuses more rows than memory is bounded for', () => {
+  it('refuses more rows than its memory limit allows', () => {
     expect(() => new RowIndex(5_000_001)).toThrow(/more than 5,000,000 usable rows/);
   });
 });

@@ -27,7 +27,7 @@ const source: Omit<SourceFacts, 'columns'> = {
 };
 
 it.each(['Geburtsdatum', 'date_of_birth', 'DOB', 'GebDat', 'Geb.-Datum'])(
-  'takes the years of letters from their date, not from %s',
+  'suggests the date of the letter as the date column, not %s',
   (birth) => {
     const columns = [
       column(birth, 'date', 390, 10),
@@ -43,7 +43,7 @@ it.each(['Geburtsdatum', 'date_of_birth', 'DOB', 'GebDat', 'Geb.-Datum'])(
   },
 );
 
-it('takes no name of a file or a row for an answer, however few there are', () => {
+it('does not suggest a column of file names as the label, even with few rows', () => {
   const columns = [column('file', 'text', 19, 11), column('text', 'text', 19, 200)].map((each) => ({
     ...each,
     filled: 19,
@@ -51,7 +51,7 @@ it('takes no name of a file or a row for an answer, however few there are', () =
   expect(suggestAnswers({ ...source, columns, rowsSampled: 19 }, 'letters').fields?.columns).toEqual({ text: 'text' });
 });
 
-it('suggests what can be learned, not whose row it is, in the languages of the exports', () => {
+it('suggests a learnable column as the label, not a patient’s name, in several languages', () => {
   const columnsOf = (...columns: SourceFacts['columns']) =>
     suggestAnswers({ ...source, columns }, 'letters.csv').fields?.columns;
   const few = (name: string) => column(name, 'text', 4, 8);

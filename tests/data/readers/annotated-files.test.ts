@@ -57,7 +57,7 @@ describe('WebAnno TSV', () => {
     expect(rows).toEqual(['[St. Mary](Place)']);
   });
 
-  it('prefers the curated file of an INCEpTION project, and leaves out what is disputed or untouched', async () => {
+  it('prefers the curated file of an INCEpTION project, and leaves out disputed and unannotated texts', async () => {
     const as = (word: string, label: string): string => fluAs(label).replaceAll('Flu', word);
     const path = sourceOf({
       'annotation/a.txt/ann.tsv': fluAs('Drug'),

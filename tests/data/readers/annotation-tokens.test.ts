@@ -39,7 +39,7 @@ describe('CoNLL', () => {
     ['1 Has\n2 flu\n', /without a column of entity tags/],
     ['Has O O\nthe O O\nflu Disease O\nand O O\niron O B-Drug\n', /line 3 of a\.conll: .*not a token/],
     ['Has O\n\nflu B-D\n\n'.repeat(10), /empty line after nearly every token/],
-  ])('refuses a file that it cannot be sure of (%#)', async (content, message) => {
+  ])('refuses an ambiguous file (%#)', async (content, message) => {
     await expect(spanRows(conll(content))).rejects.toThrow(message);
   });
 });

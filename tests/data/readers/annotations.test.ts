@@ -73,7 +73,7 @@ describe('Prodigy', () => {
     ]);
   });
 
-  it('keeps all rows for who learns the answer itself, and rows of no such tool', async () => {
+  it('keeps all rows if "answer" is a chosen column, or if the file is not from Prodigy', async () => {
     expect(await fieldsIn(write(folder, 'db.jsonl', tasks), { named: ['text', 'answer'] })).toHaveLength(4);
     expect(await fieldsIn(write(folder, 'qa.jsonl', lines({ question: 'Do?', answer: 'reject' })))).toHaveLength(1);
   });
@@ -104,7 +104,7 @@ describe('BRAT', () => {
     ]);
   });
 
-  it('names a line that is no annotation, and asks for the folder', async () => {
+  it('reports the line of an invalid annotation, and asks for the folder if given one .ann file', async () => {
     write(folder, 'a.txt', 'Left lung.');
     const standoff = write(folder, 'a.ann', 'T1\tSide 0 4\tLeft\nT2\tOrgan five 9\tlung\n');
     await expect(readAll(folder)).rejects.toThrow(/line 2 of a\.ann: .*not a BRAT annotation/);
@@ -136,13 +136,13 @@ describe('CoNLL', () => {
     ]);
   });
 
-  it('names a line without a tag', async () => {
+  it('reports a line without a tag', async () => {
     await expect(readAll(write(folder, 'a.conll', 'No\tO\nfever\n'))).rejects.toThrow(
       /line 2 of a\.conll: .*not a token/,
     );
   });
 
-  it('takes no table of blood groups for it', async () => {
+  it('does not mistake a table of blood groups for CoNLL', async () => {
     const table = `text\tgroup\n${'tired\tO\npale\tB\n'.repeat(60)}`;
     expect(await inspectSource(write(folder, 'a.tsv', table))).toMatchObject({ kind: 'csv' });
   });
@@ -151,7 +151,7 @@ describe('CoNLL', () => {
 it.each([
   ['spans', { spans: [{ start: 0, end: 3, label: 'D' }] }],
   ['label', { label: [[0, 3, 'D']] }],
-])('suggests to learn spans from the column %s', async (column, marked) => {
+])('suggests entity recognition with the column %s', async (column, marked) => {
   const rows = Array.from({ length: 30 }, (_, row) => ({
     ward: row % 2,
     text: `Flu since ${row} days, with a cough.`,
@@ -164,7 +164,7 @@ it.each([
   });
 });
 
-it('gives texts as they are written where offsets count their characters', async () => {
+it('returns texts verbatim when offsets refer to their characters', async () => {
   const texts = ['Me\u0301nie\u0300re', '<p>No <b>fever</b></p>', 'HÃ¤matom'];
   const path = write(folder, 'a.jsonl', lines(...texts.map((text) => ({ text }))));
   expect((await fieldsIn(path, { isVerbatim: true })).map(({ text }) => text)).toEqual(texts);

@@ -14,7 +14,7 @@ import { fieldsIn, readAll, write, type Content } from './reading.ts';
 const saved = (name: string, content: Content): string => write(temporaryFolder(), name, content);
 const named = { named: ['value', 'note'] };
 
-describe('a number of Excel', () => {
+describe('a number in Excel', () => {
   it.each([
     ['4711', '00000000', '00004711'],
     ['12345678', '000\\-00\\-0000', '012-34-5678'],
@@ -67,7 +67,7 @@ describe('a number of Excel', () => {
   });
 });
 
-it('leaves out phonetic help within a cell', async () => {
+it('leaves out the phonetic guide of a cell', async () => {
   const cell = (inner: string): string => `<row><c t="inlineStr"><is>${inner}</is></c></row>`;
   const path = saved(
     'a.xlsx',
@@ -95,13 +95,13 @@ it.each([
   ['float', '7', '', '7'],
   ['percentage', '0.45', '45%', '45%'],
   ['percentage', '0.45', '', '45%'],
-])('a %s of OpenDocument, %s shown as "%s", is %s', async (type, value, shown, wanted) => {
+])('an OpenDocument %s, %s shown as "%s", is read as %s', async (type, value, shown, wanted) => {
   const cell = `<table:table-cell office:value-type="${type}" office:value="${value}"><text:p>${shown}</text:p></table:table-cell>`;
   const path = saved('a.ods', openDocument(table('S', [row(text('value') + text('note')), row(cell + text('Cough'))])));
   expect(await fieldsIn(path, named)).toEqual([{ value: wanted, note: 'Cough' }]);
 });
 
-describe('ids of 64 bits keep their digits', () => {
+describe('64-bit IDs keep their digits', () => {
   it.each([
     [
       'a.jsonl',
@@ -117,7 +117,7 @@ describe('ids of 64 bits keep their digits', () => {
     ]);
   });
 
-  it('in decimals of Parquet', async () => {
+  it('in Parquet decimals', async () => {
     const decimal = { converted_type: 'DECIMAL', repetition_type: 'OPTIONAL' } as const;
     const bytes = parquetWriteBuffer({
       columnData: [
@@ -141,7 +141,7 @@ describe('ids of 64 bits keep their digits', () => {
   });
 });
 
-describe('what a workbook hides', () => {
+describe('hidden rows and sheets', () => {
   const people = [
     ['P-1', 'yes'],
     ['P-2', 'no'],
@@ -174,7 +174,7 @@ describe('what a workbook hides', () => {
     expect(summary.notes).toMatchObject([{ code: 'hidden-rows-read', args: { count: 2 } }]);
   });
 
-  it('may be all of its beginning, or all its rows', async () => {
+  it('may fill the start of a sheet, but a sheet with only hidden rows is refused', async () => {
     const hidden = Array.from({ length: 1200 }, (_, at): Row => ({ hidden: [`P-${at}`, 'Cough. '.repeat(150)] }));
     const late = saved('a.xlsx', formattedWorkbook([['patient', 'note'], ...hidden, ['P-x', 'Rash']]));
     expect((await inspectSource(late)).rowsSampled).toBe(1);
@@ -182,7 +182,7 @@ describe('what a workbook hides', () => {
     await expect(fieldsIn(none)).rejects.toThrow(/3 rows are hidden in the sheet/);
   });
 
-  it('a sheet of OpenDocument is passed over and named', async () => {
+  it('a hidden OpenDocument sheet is skipped and reported', async () => {
     const style = '<style:style style:name="h"><style:table-properties table:display="false"/></style:style>';
     const rowsOf = (name: string, value: string): string[] =>
       [text('patient') + text(name), text('P-1') + text(value)].map((cells) => row(cells));

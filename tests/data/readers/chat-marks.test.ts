@@ -54,7 +54,7 @@ it('keeps class 0 if `label` numbers more than two classes', async () => {
   ]);
 });
 
-it('reads `label` as a mark only beside a response in a trainer’s format', async () => {
+it('reads `label` as a good/bad rating only beside a response in a trainer’s format', async () => {
   const rows = [false, true].map((label) => ({ prompt: 'Dose?', completion: `${label}.`, reason: `${label}.`, label }));
   expect((await read('a.jsonl', lines(...rows), ['prompt', 'completion'])).responses).toEqual(['true.']);
   expect((await read('a.jsonl', lines(...rows), ['prompt', 'reason'])).responses).toHaveLength(2);

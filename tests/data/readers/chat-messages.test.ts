@@ -38,20 +38,20 @@ it.each([
   expect(fields?.['completion']).toBe(last.content);
 });
 
-it('leaves out what follows the last answer, unless that is to be answered', async () => {
+it('drops the turns after the last response, unless the conversation is read for prediction', async () => {
   const path = write(temporaryFolder(), 'a.jsonl', lines({ messages: turns }));
   expect((await readAll(path)).records[0]?.fields).toMatchObject({ completion: 'Colchicine.' });
   const [open] = (await readAll(path, { isToAnswer: true })).records;
   expect(messagesIn(open?.fields['conversation'] ?? '')).toEqual(turns);
 });
 
-it('keeps an answer of weight 0 as context', async () => {
+it('keeps a response of weight 0 as context', async () => {
   const messages = [turns[1], { ...turns[2], weight: 0 }, turns[3], last];
   const [fields] = await fieldsIn(write(temporaryFolder(), 'a.jsonl', lines({ messages })));
   expect(messagesIn(fields?.['conversation'] ?? '')[1]).toEqual({ ...turns[2], isContext: true });
 });
 
-it('says what one question loses of a conversation', async () => {
+it('warns if reading only the prompt column flattens a conversation', async () => {
   const path = write(
     temporaryFolder(),
     'a.jsonl',
@@ -63,14 +63,14 @@ it('says what one question loses of a conversation', async () => {
   ]);
 });
 
-it('refuses a tool call to whoever asks for the conversation, and gives the other columns to others', async () => {
+it('refuses a tool call only if the conversation column is requested', async () => {
   const conversations = [shareGpt[1], { from: 'function_call', value: '{}' }];
   const path = write(temporaryFolder(), 'a.jsonl', lines({ id: 1, conversations }));
   await expect(readAll(path, { named: ['conversation'] })).rejects.toThrow(/line 1 of a.jsonl: .*a tool call/);
   expect((await readAll(path, { named: ['id'] })).records).toHaveLength(1);
 });
 
-it('masks identifiers in every turn, and no role', () => {
+it('redacts identifiers in every turn, but not the roles', () => {
   const said = ['You help Dr. Anna Schmidt.', 'Name:', 'Call 030 5550 1234 about Mr.', 'Seen on 3 May 2024 by Dr.'];
   const masked = messagesIn(
     defaultMasked(conversationText(turns.map(({ role }, turn) => ({ role, content: said[turn] ?? '' })))),

@@ -26,7 +26,7 @@ const letter = (id: string, ...attachments: readonly object[]): object => ({
 });
 
 describe('FHIR', () => {
-  it('gives the text of a document with facts of its patient, from a Bulk export', async () => {
+  it('reads a document’s text and its patient’s details from a Bulk Data export', async () => {
     const folder = temporaryFolder();
     write(
       folder,
@@ -88,7 +88,7 @@ describe('FHIR', () => {
     expect(await inspectSource(folder)).toMatchObject({ kind: 'fhir-ndjson', confidence: 'high', rowsEstimate: 2 });
   });
 
-  it('takes words from reports, observations, compositions and notes, of R4 and R5', async () => {
+  it('extracts text from reports, observations, compositions and notes, in R4 and R5', async () => {
     const div =
       '<div xmlns="http://www.w3.org/1999/xhtml"><h1>Chest</h1><p>No&#160;effusion &lt; 5&nbsp;mm.</p><script>x()</script></div>';
     const path = write(
@@ -192,7 +192,7 @@ describe('FHIR', () => {
     );
   });
 
-  it.runIf(canLinkFiles)('refuses an attachment that a link leads out of the folder', async () => {
+  it.runIf(canLinkFiles)('refuses an attachment that is a symbolic link out of the folder', async () => {
     const folder = temporaryFolder();
     const chosen = join(folder, 'chosen');
     write(folder, 'outside/secret.txt', 'secret');
@@ -206,7 +206,7 @@ describe('FHIR', () => {
     await expect(readAll(chosen)).rejects.toThrow(/^Row 1 refers to a file outside the folder/);
   });
 
-  it('does not look beside a single file that was chosen', async () => {
+  it('does not read neighbouring files if a single file was chosen', async () => {
     const folder = temporaryFolder();
     write(folder, 'notes/one.txt', 'beside');
     const path = write(
@@ -275,7 +275,7 @@ describe('OMOP', () => {
     });
   });
 
-  it('reads tables of Parquet, in parts of a folder each', async () => {
+  it('reads Parquet tables that are each a folder of parts', async () => {
     const folder = temporaryFolder();
     for (const part of [0, 1])
       write(
@@ -350,7 +350,7 @@ describe('a folder of texts', () => {
     });
   });
 
-  it('sets aside what is too long or no text', async () => {
+  it('counts files that are too long or not text as bad rows', async () => {
     const folder = temporaryFolder();
     truncateSync(write(folder, 'long.txt', ''), 17_000_000);
     write(folder, 'nul.txt', 'a\0b');
@@ -365,7 +365,7 @@ describe('a folder of texts', () => {
     });
   });
 
-  it('prefers clinical tables to texts, and says what else there is', async () => {
+  it('prefers OMOP tables to text files, and reports that the folder has both', async () => {
     const folder = temporaryFolder();
     write(folder, 'a.txt', 'x');
     write(folder, 'NOTE.csv', notes);

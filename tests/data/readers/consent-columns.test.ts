@@ -88,7 +88,7 @@ it('does not guess new values of a column whose meanings the steward has reverse
   expect(decisions.map(({ decision }) => decision)).toEqual(['refused', 'undecided', 'refused']);
 });
 
-it('only counts the values of a column that is no code', () => {
+it('counts but does not list the values of a column with too many distinct values', () => {
   const cells = new ConsentCells({ column: 'case' }, { nowMs });
   cells.read(Array.from({ length: 20 }, (_, at) => new Map([['case', `k${at}`]])));
   expect(cells.found()).toEqual({ values: [], otherRows: 20 });

@@ -11,7 +11,7 @@ import { fieldsIn, readAll, write } from './reading.ts';
 const german = 'id,befund\n1,"Ödem rückläufig, Größe unverändert"\n2,Übelkeit gebessert\n3,Röntgen der Hüfte\n';
 const chinese = 'id,病房,内容\n1,心内科,胸口疼痛三天\n2,骨科,膝关节肿胀\n';
 
-describe('a file that does not say its encoding', () => {
+describe('a file that does not declare its encoding', () => {
   it.each<[Encoding, string, string]>([
     ['latin-1', 'latin1', german],
     ['macintosh', 'macroman', german],
@@ -27,7 +27,7 @@ describe('a file that does not say its encoding', () => {
     ['latin-1', 'latin1', 'id,text\n1,"Não há lesões, infecção"\n2,Operação às três\n'],
     ['latin-1', 'latin1', 'id,text\n1,"Føler sig træt, har åndenød"\n2,Blodprøver\n'],
     ['windows-1251', 'win1251', 'id,ward,text\n1,cardiology,Боли в груди\n2,surgery,Шов сухой\n'],
-  ])('is read as %s where that is likeliest, which is said', async (encoding, name, text) => {
+  ])('is read as %s if that is most likely, with a note about the guess', async (encoding, name, text) => {
     const path = write(temporaryFolder(), 'letters.csv', encode(text, name));
     const report = await inspectSource(path);
     expect(report).toMatchObject({ encoding, notes: [{ code: 'encoding-guessed' }] });
@@ -42,13 +42,13 @@ describe('a file that does not say its encoding', () => {
     ['big5', 'big5', 'id,text\n1,膝蓋疼痛\n'],
     ['euc-kr', 'euckr', 'id,text\n1,무릎 통증\n'],
     ['iso-8859-15', 'iso885915', 'id,text\n1,Kosten: 5 €\n'],
-  ])('is read as %s when a person says so', async (encoding, name, text) => {
+  ])('is read as %s if the user chooses that', async (encoding, name, text) => {
     const path = write(temporaryFolder(), 'letters.csv', encode(text, name));
     expect(await fieldsIn(path, { encoding })).toEqual([{ id: '1', text: text.trim().split(',')[2] }]);
   });
 });
 
-describe('one wrong letter in a file of UTF-8', () => {
+describe('one invalid byte in a UTF-8 file', () => {
   const [before, after] = german.split('Röntgen');
   const slip = Buffer.concat([
     Buffer.from(`${before ?? ''}R`),
@@ -56,7 +56,7 @@ describe('one wrong letter in a file of UTF-8', () => {
     Buffer.from(`ntgen${after ?? ''}`),
   ]);
 
-  it('is replaced and told with its line, and no other letter suffers', async () => {
+  it('is replaced and reported with its line, and leaves other characters intact', async () => {
     const { records, summary } = await readAll(write(temporaryFolder(), 'befunde.csv', slip));
     expect(records.map(({ fields }) => fields['befund'])).toEqual([
       'Ödem rückläufig, Größe unverändert',
@@ -68,7 +68,7 @@ describe('one wrong letter in a file of UTF-8', () => {
     ]);
   });
 
-  it('is found wherever the pieces of a file are cut', async () => {
+  it('is found in a large file that is read in chunks', async () => {
     const many = Buffer.concat([
       Buffer.from('id,befund\n'),
       Buffer.from('1,Übelkeit gebessert\n'.repeat(40_000)),
@@ -86,7 +86,7 @@ describe('one wrong letter in a file of UTF-8', () => {
   });
 });
 
-it('reads accents that a Mac stores as letters of their own as everybody else’s', async () => {
+it('normalises decomposed accents (NFD), as macOS stores them', async () => {
   const path = write(temporaryFolder(), 'letters.csv', 'id,text\n1,Größe\n'.normalize('NFD'));
   expect(await fieldsIn(path)).toEqual([{ id: '1', text: 'Größe' }]);
 });

@@ -23,7 +23,7 @@ const toldOf = async (path: string) =>
 const trained = async (path: string, first: string, outcome: string) =>
   await readRows({ path, task: 'classification', seed: 1 }, { first, second: null, outcome, person: null }, null, {});
 
-describe('a text over numbered rows', () => {
+describe('a text split over numbered rows', () => {
   const header = ['NOTE_CSN_ID', 'LINE', 'PAT_ID', 'DEPARTMENT', 'NOTE_TEXT'];
   const pieces = [
     [7000, 1, 'Z100', 'ortho', 'The knee is swollen. Record MRN'],
@@ -34,7 +34,7 @@ describe('a text over numbered rows', () => {
     [7002, 1, 'Z101', 'lung', 'Breathless on the stairs.'],
   ];
 
-  it('is joined, and the number of the line is no column to learn from', async () => {
+  it('is joined, and the line number column is dropped', async () => {
     const path = table(header, ...pieces);
     expect((await fieldsIn(path)).map((fields) => Object.values(fields))).toEqual([
       ['7000', 'Z100', 'ortho', 'The knee is swollen. Record MRN 48211910. Follow-up in 2 weeks.'],
@@ -51,7 +51,7 @@ describe('a text over numbered rows', () => {
     await expect(trained(path, 'NOTE_TEXT', 'line')).rejects.toThrow(/LINE only numbers the parts/);
   });
 
-  it('is the text that was cut, in whatever order its pieces come', async () => {
+  it('is restored exactly, whatever the order of its pieces', async () => {
     const notes = Array.from({ length: 5 }, (_, at) =>
       `Seen ${at}: the knee of Margaret Oddleigh is swollen. `.repeat(3 + 2 * at).trim(),
     );
@@ -65,7 +65,7 @@ describe('a text over numbered rows', () => {
     );
   });
 
-  it('is joined where all first pieces come first', async () => {
+  it('is joined if the table is sorted by line number', async () => {
     const cut = `${'Cough. '.repeat(15)}Dyspn`;
     const rows = [1, 2].flatMap((line) =>
       Array.from({ length: 2100 }, (_, at) => [at, line, `Z${at}`, 'lung', line === 1 ? cut : `oea ${at}.`]),
@@ -74,7 +74,7 @@ describe('a text over numbered rows', () => {
     expect([found.length, found[7]?.['NOTE_TEXT']]).toEqual([2100, `${cut}oea 7.`]);
   });
 
-  it('is joined from Parquet, whichever columns are chosen, and without an id of its own', async () => {
+  it('is joined from Parquet, whichever columns are chosen, and without a note ID', async () => {
     const columnData = header.map((name, at) => ({ name, data: pieces.map((row) => String(row[at])) }));
     const path = saved(new Uint8Array(parquetWriteBuffer({ columnData })), 'a.parquet');
     expect(await fieldsIn(path, { columns: ['NOTE_TEXT'] })).toHaveLength(3);
@@ -83,13 +83,13 @@ describe('a text over numbered rows', () => {
     expect(await fieldsIn(unnamed)).toEqual([{ Fall: 'F1', Text: `${long} gestrigen Sturz dick ist.` }]);
   });
 
-  it('is told where a piece is missing, and refused where pieces contradict each other', async () => {
+  it('gets a note if a piece is missing, and is refused if pieces conflict', async () => {
     expect(await toldOf(table(header, ...pieces.toSpliced(3, 1).slice(1)))).toMatchObject({ 'lines-missing': 2 });
     const twice = table(header, ...pieces, [7001, 2, 'Z101', 'lung', 'bloody sputum.']);
     await expect(fieldsIn(twice)).rejects.toThrow(/conflicting values in the column NOTE_TEXT/);
   });
 
-  it('is not what numbered sentences, therapies or diagnoses are', async () => {
+  it('is not confused with numbered sentences or therapy lines', async () => {
     const sentences = table(
       ['doc_id', 'line_no', 'label', 'text'],
       [1, 1, 'aim', 'We studied knees.'],
@@ -112,7 +112,7 @@ async function read(...cells: readonly string[]): Promise<readonly (string | und
   return (await fieldsIn(path)).map(({ text }) => text);
 }
 
-describe('line breaks that are written out', () => {
+describe('escaped line breaks', () => {
   it.each([
     [
       String.raw`Knee is warm.\nMargaret attended on\n03/10/2021.\nDOB:\t12/10/1950`,
@@ -123,7 +123,7 @@ describe('line breaks that are written out', () => {
     [String.raw`Knee warm\.br\No fever`, 'Knee warm\nNo fever'],
     ['Knee warm_x000D_\nNo fever', 'Knee warm\nNo fever'],
     [String.raw`{\\rtf1\\ansi Knee warm\\par\nNo fever}`, 'Knee warm\nNo fever'],
-  ])('are read: %s', async (written, wanted) => {
+  ])('are decoded: %s', async (written, wanted) => {
     expect(await read(written)).toEqual([wanted]);
   });
 
@@ -132,11 +132,11 @@ describe('line breaks that are written out', () => {
     String.raw`saved in D:\notes\new as \\server\reports\1.txt`,
     String.raw`the rate \nu is \alpha \times 2`,
     'print("a\\n")\nends a line',
-  ])('are not what other backslashes are: %s', async (text) => {
+  ])('are not confused with other backslashes: %s', async (text) => {
     expect(await read(text)).toEqual([text]);
   });
 
-  it('are known by their column, also in a cell that does not show it', async () => {
+  it('are detected per column, so an ambiguous cell is decoded too', async () => {
     expect(await read(String.raw`knee pain\nfever`, String.raw`Seen today.\nWell`)).toEqual([
       'knee pain\nfever',
       'Seen today.\nWell',
@@ -161,7 +161,7 @@ describe('a blob', () => {
     expect(await read('A plain text.', cell)).toEqual(['A plain text.', text]);
   });
 
-  it('is not what keys, hashes, long words and sequences are', async () => {
+  it('is not confused with keys, hashes, long words or DNA sequences', async () => {
     const cells = [
       '9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08',
       '4142434445464748',
@@ -172,7 +172,7 @@ describe('a blob', () => {
     expect(await read(...cells)).toEqual(cells);
   });
 
-  it('that is no text is left out, and named where nothing else is left', async () => {
+  it('that is not text is left out, and is named as the cause if the column ends up empty', async () => {
     const pdf = Buffer.from(`%PDF-1.4 ${'1 0 obj endobj '.repeat(20)}`).toString('base64');
     await expect(trained(table(['ward', 'text'], ['A', pdf], ['B', pdf]), 'text', 'ward')).rejects.toThrow(
       /"text" is empty in all rows\. 2 cells contain non-text files/,
@@ -180,12 +180,12 @@ describe('a blob', () => {
   });
 });
 
-describe('an export of REDCap', () => {
+describe('a REDCap export', () => {
   const own = ['redcap_repeat_instrument', 'redcap_repeat_instance'];
   const pairs = async (path: string, text: string, label: string) =>
     (await trained(path, text, label)).raws.map(({ first, outcome }) => `${first}: ${outcome}`);
 
-  it('gives each repeating form what was asked once, and a text that was asked once only once', async () => {
+  it('copies non-repeating fields to each repeating form, without duplicating a non-repeating text', async () => {
     const path = table(
       ['record_id', ...own, 'ward', 'letter', 'note', 'drug'],
       [1, '', '', 'ortho', 'Went home', '', ''],
@@ -200,7 +200,7 @@ describe('an export of REDCap', () => {
     await expect(pairs(path, 'note', 'drug')).rejects.toThrow(/text and label never occur in the same row/);
   });
 
-  it('gives later events what only the first asks, and nothing that each asks anew', async () => {
+  it('copies baseline-only fields to later events, but not fields that every event collects', async () => {
     const path = table(
       ['record_id', 'redcap_event_name', 'ward', 'note', 'grade'],
       [1, 'baseline_arm_1', 'ortho', 'Knee swollen', 'high'],
@@ -218,7 +218,7 @@ describe('an export of REDCap', () => {
   });
 });
 
-describe('a folder in parts', () => {
+describe('a folder of table parts', () => {
   const folderOf = (files: Readonly<Record<string, Content>>): string => {
     const folder = temporaryFolder();
     for (const [name, content] of Object.entries(files)) write(folder, name, content);
@@ -226,7 +226,7 @@ describe('a folder in parts', () => {
   };
   const part = (id: number, text: string): string => `id,text\n${id},${text}\n`;
 
-  it('has the columns that its folders are named after, and passes over empty parts', async () => {
+  it('gets columns from the names of its partition folders, and skips empty parts', async () => {
     const path = folderOf({
       _SUCCESS: '',
       '_temporary/0/part-00000.csv': part(9, 'Unfinished'),
@@ -241,14 +241,14 @@ describe('a folder in parts', () => {
     expect((await readAll(path)).summary.sourceNotes).toMatchObject([{ code: 'empty-parts', args: { count: 1 } }]);
   });
 
-  it('may have the names of the columns in its first part only', async () => {
+  it('may have a header in its first part only', async () => {
     expect(await fieldsIn(folderOf({ 'x1.csv': part(1, 'Earache'), 'x2.csv': '2,Cough\n' }))).toEqual([
       { id: '1', text: 'Earache' },
       { id: '2', text: 'Cough' },
     ]);
   });
 
-  it('is refused for what it is', async () => {
+  it('is refused with the reason if it is empty or a Delta Lake table', async () => {
     await expect(fieldsIn(folderOf({ 'part-00000.csv': '' }))).rejects.toThrow(/All tables in the folder .* are empty/);
     await expect(fieldsIn(folderOf({ 'a.csv': part(1, 'Cough'), '_delta_log/0.json': '{}' }))).rejects.toThrow(
       /Delta Lake/,

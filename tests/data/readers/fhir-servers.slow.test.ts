@@ -71,7 +71,7 @@ describe('FHIR as servers write it', () => {
     expect(await fieldsIn(path, { readerVersion: 2 })).toHaveLength(2);
   });
 
-  it('reads the newest version of a resource, wherever it stands, whether its line says so first or last', async () => {
+  it('reads the newest version of a resource, in any file, whether meta comes first or last', async () => {
     const version = (id: string, number: number, text: string): object => {
       const { resourceType, id: _, ...rest } = Object(letter(id, plain(text)));
       const meta = { versionId: String(number), lastUpdated: `2024-05-0${number}T00:00:00Z` };
@@ -90,7 +90,7 @@ describe('FHIR as servers write it', () => {
     expect(summary.notes).toContainEqual(expect.objectContaining({ code: 'older-versions', args: { count: 3 } }));
   });
 
-  it('leaves out what the server has deleted since, and everything of a patient that it has', async () => {
+  it('leaves out deleted resources, and all resources of a deleted patient', async () => {
     const folder = temporaryFolder();
     const deletion = (url: string): object => ({ request: { method: 'DELETE', url } });
     write(
@@ -115,7 +115,7 @@ describe('FHIR as servers write it', () => {
     expect(codesOf(summary)).toEqual(['deleted']);
   });
 
-  it('reads the answers of a search, each a Bundle, and says where there are more', async () => {
+  it('reads the Bundles of a search result, and reports if there are more pages', async () => {
     const folder = temporaryFolder();
     const bundle = (id: string, ...link: readonly object[]): object => ({
       resourceType: 'Bundle',

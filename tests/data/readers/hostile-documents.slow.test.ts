@@ -16,7 +16,7 @@ const rows = [
   ['2', 'Cough'],
 ];
 
-describe('what a document asks for is not done', () => {
+describe('active content in a document is not run or fetched', () => {
   let asked = 0;
   const server = createServer((_, response) => {
     asked++;
@@ -33,7 +33,7 @@ describe('what a document asks for is not done', () => {
   const outside = (id: string, type: string): string =>
     `<Relationship Id="${id}" Type="${type}" TargetMode="External" Target="${url}"/>`;
 
-  it('by a workbook with a macro, a link to another and a formula that fetches', async () => {
+  it('in a workbook with a macro, an external link and a formula that fetches a URL', async () => {
     const folder = temporaryFolder();
     const path = write(
       folder,
@@ -60,7 +60,7 @@ describe('what a document asks for is not done', () => {
     expect([asked, existsSync(join(folder, 'ran'))]).toEqual([0, false]);
   });
 
-  it('by letters with a macro, a template elsewhere, pictures by link, and a PDF that starts a program', async () => {
+  it('in letters with a macro, a remote template, linked pictures, and a PDF that starts a program', async () => {
     const folder = temporaryFolder();
     const [letters, ran] = [join(folder, 'letters'), join(folder, 'ran')];
     const document =
@@ -96,7 +96,7 @@ async function refusal(path: string): Promise<{ readonly message: string; readon
   return { message: String(error), grownBytes: process.memoryUsage.rss() - before };
 }
 
-describe('a document that grows is closed before it takes the memory', () => {
+describe('a decompression bomb is refused before it exhausts memory', () => {
   const word = (text: string): string => `<w:document xmlns:w="w"><w:body>${text}</w:body></w:document>`;
 
   it.each([
@@ -119,7 +119,7 @@ describe('a document that grows is closed before it takes the memory', () => {
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 
-  it('a Word letter that holds more than it says', async () => {
+  it('a Word letter that is larger than its declared size', async () => {
     const folder = temporaryFolder();
     const content = word('<w:p/>'.repeat(500_000));
     write(folder, 'a.docx', zipFile({ 'word/document.xml': content }, { 'word/document.xml': 1000 }));
@@ -139,7 +139,7 @@ describe('a document that grows is closed before it takes the memory', () => {
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 
-  it('a workbook whose rows are as wide as can be', async () => {
+  it('a workbook whose rows have the maximum width', async () => {
     const wide = '<row><c r="XFD1" t="str"><v>x</v></c></row>'.repeat(10_000);
     const path = write(
       temporaryFolder(),
@@ -158,7 +158,7 @@ describe('a document that grows is closed before it takes the memory', () => {
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 
-  it('a spreadsheet whose rows are there ten thousand times each', async () => {
+  it('a spreadsheet that repeats each row 10,000 times', async () => {
     const cells = '<table:table-cell table:number-columns-repeated="2"><text:p>x</text:p></table:table-cell>';
     const row = `<table:table-row table:number-rows-repeated="10000">${cells}</table:table-row>`;
     const path = write(
@@ -174,7 +174,7 @@ describe('a document that grows is closed before it takes the memory', () => {
     expect(grownBytes).toBeLessThan(mostGrowth);
   });
 
-  it('a workbook that says it has more parts than any', async () => {
+  it('a workbook that declares 60,000 ZIP entries', async () => {
     const content = workbook({ S: rows });
     for (const place of [14, 12]) content.writeUInt16LE(60_000, content.length - place);
     const { message, grownBytes } = await refusal(write(temporaryFolder(), 'letters.xlsx', content));

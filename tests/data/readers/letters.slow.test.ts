@@ -10,7 +10,7 @@ import { wordLetter, workbook, zipFile } from '../../support/zip-file.ts';
 import { fieldsIn, readAll, write } from './reading.ts';
 
 describe('a folder of letters', () => {
-  it('gives the text of each kind of document, and the folder that it is sorted into', async () => {
+  it('reads the text of each document format, and the name of its subfolder', async () => {
     const folder = temporaryFolder();
     write(folder, 'cardiology/1.docx', wordLetter('Chest pain.', 'Sent home &amp; well.'));
     write(folder, 'cardiology/2.txt', 'Palpitations.');
@@ -28,7 +28,7 @@ describe('a folder of letters', () => {
     expect(await inspectSource(folder)).toMatchObject({ kind: 'text-folder', rowsEstimate: 5 });
   });
 
-  it('reads what the sections of letters in HL7 CDA say, and no other XML', async () => {
+  it('reads the section narratives of HL7 CDA letters, and no other XML', async () => {
     const folder = temporaryFolder();
     const section = (title: string, narrative: string): string =>
       `<component><section><code displayName="X"/><title>${title}</title><text>${narrative}</text>` +
@@ -46,7 +46,7 @@ describe('a folder of letters', () => {
     ]);
   });
 
-  it('takes the answers from a table that names the files', async () => {
+  it('takes the labels from a table that lists the files', async () => {
     const folder = temporaryFolder();
     write(folder, 'letters/a.docx', wordLetter('Chest pain.'));
     write(folder, 'letters/b.txt', 'Swollen knee.');
@@ -69,7 +69,7 @@ describe('a folder of letters', () => {
     expect(summary.sourceNotes.map(({ code }) => code)).toEqual(['file-table']);
   });
 
-  it('names scans as such, and goes on with the others', async () => {
+  it('reports a scanned PDF without text, and reads the other files', async () => {
     const folder = temporaryFolder();
     write(folder, 'a.pdf', pdf(''));
     write(folder, 'b.txt', 'Swollen knee.');
@@ -81,7 +81,7 @@ describe('a folder of letters', () => {
     ]);
   });
 
-  it('closes a PDF that unpacks to far more than any letter holds, before it takes the memory', async () => {
+  it('stops reading a PDF decompression bomb before it exhausts memory', async () => {
     const unpacked = deflateSync(Buffer.alloc(500_000_000, 0x20), { level: 1 });
     const stream = deflateSync(unpacked, { level: 9 }).toString('latin1');
     const folder = temporaryFolder();
@@ -91,7 +91,7 @@ describe('a folder of letters', () => {
     expect(process.memoryUsage.rss() - before).toBeLessThan(800_000_000);
   });
 
-  it('does not name a letter that is called by its patient when it cannot be opened', async () => {
+  it('does not quote a file name with a patient’s name when the file is damaged', async () => {
     const folder = temporaryFolder();
     write(folder, 'Weber, Maria 03.05.1950.docx', 'PK\u0003\u0004 nothing');
     write(folder, 'b.txt', 'Swollen knee.');
@@ -99,7 +99,7 @@ describe('a folder of letters', () => {
     await expect(readAll(folder)).rejects.not.toThrow(/Weber/);
   });
 
-  it('leaves out what was deleted from a Word letter, fields, and copies for older programs', async () => {
+  it('leaves out a Word letter’s deleted text, field codes and fallback copies for older programs', async () => {
     const folder = temporaryFolder();
     write(
       folder,

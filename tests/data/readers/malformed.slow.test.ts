@@ -52,14 +52,14 @@ it('a line of 4 GB is measured to its end, and no piece of it is kept or passed 
   expect(passed).toEqual(['a,b\n1,']);
 });
 
-describe('what may not be read', () => {
-  it.runIf(areModesEnforced)('says whom to ask', async () => {
+describe('a file with restricted permissions', () => {
+  it.runIf(areModesEnforced)('fails with no-permission if it is unreadable', async () => {
     const path = write(temporaryFolder(), 'a.csv', 'a,b\n1,2\n');
     chmodSync(path, 0o000);
     await expect(readAll(path)).rejects.toMatchObject({ code: 'no-permission' });
   });
 
-  it('leaves the file as it was', async () => {
+  it('is left unchanged if it is read-only', async () => {
     const path = write(temporaryFolder(), 'a.csv', `a,b\n=1+1,${secret}\n1\n`);
     chmodSync(path, 0o444);
     await readAll(path).catch(() => {});

@@ -38,7 +38,7 @@ describe('Parquet', () => {
       'with gzip',
       { codec: 'GZIP' as const, compressors: { GZIP: (bytes: Uint8Array) => new Uint8Array(gzipSync(bytes)) } },
     ],
-  ])('reads texts, numbers, dates and nothing as text, %s', async (_, options) => {
+  ])('reads strings, numbers, dates and nulls as text, %s', async (_, options) => {
     const path = write(temporaryFolder(), 'a.parquet', written(options));
     const { records, summary } = await readAll(path);
     expect(summary).toMatchObject({ rows: count, rowErrors: 0, isComplete: true });
@@ -56,7 +56,7 @@ describe('Parquet', () => {
     });
   });
 
-  it('knows its rows and columns beforehand', async () => {
+  it('knows its row count and columns before reading', async () => {
     expect(await inspectSource(write(temporaryFolder(), 'a.parquet', written({ rowGroupSize: 400 })))).toMatchObject({
       kind: 'parquet',
       encoding: null,
@@ -77,7 +77,7 @@ describe('Parquet', () => {
     expect((await fieldsIn(path, { columns: ['text', 'none'] }))[1]).toEqual({ text: 'letter 1 é' });
   });
 
-  it('goes through a row group in several turns', async () => {
+  it('reads a large row group in several batches', async () => {
     const many = Array.from({ length: 45_000 }, (_, index) => `row ${index}`);
     const content = new Uint8Array(
       parquetWriteBuffer({ columnData: [{ name: 'text', data: many, type: 'STRING' }], rowGroupSize: 45_000 }),
@@ -85,7 +85,7 @@ describe('Parquet', () => {
     expect((await fieldsIn(write(temporaryFolder(), 'a.parquet', content))).map(({ text }) => text)).toEqual(many);
   });
 
-  it('reads a row group that is too large to be unpacked at once page by page', async () => {
+  it('reads a row group page by page if it is too large to decompress at once', async () => {
     const rows = 3000;
     const long = Array.from({ length: rows }, (_, index) =>
       index % 7 === 0 ? null : `${index} ${'word '.repeat(9000)}`,
@@ -111,7 +111,7 @@ describe('Parquet', () => {
     expect(await fieldsIn(path, { columns: ['id'] })).toHaveLength(rows);
   });
 
-  it('never fails otherwise than by a Failure when bytes are changed', async () => {
+  it('throws only a Failure when bytes are corrupted', async () => {
     const folder = temporaryFolder();
     const whole = written({ rowGroupSize: 300 });
     const wrong: unknown[] = [];

@@ -22,19 +22,19 @@ it.each([
   ],
   ['HTML', '<div>Gr&ouml;&szlig;e <b>3 cm</b></div><div>CRP < 5</div>', 'Größe 3 cm\nCRP < 5'],
   ['line breaks of HTML', 'Knee<br>Hip', 'Knee\nHip'],
-])('reads what a cell of %s shows', async (_, written, text) => {
+])('reads the visible text of a cell of %s', async (_, written, text) => {
   const { texts, notes } = await shown(written, 'CRP < 5 and > 3, A&B', '{rtf} <5>');
   expect(texts).toEqual([text, 'CRP < 5 and > 3, A&B', '{rtf} <5>']);
   expect(notes).toMatchObject([{ code: 'marked-up', args: { count: 1 } }]);
 });
 
-it('takes NULL and errors of Excel as empty, and words as words', async () => {
+it('treats NULL and Excel errors as empty, but keeps words such as None and NA', async () => {
   const { texts, notes } = await shown('NULL', '#NV', String.raw`\N`, 'None', 'null', 'NULL and void', 'NA');
   expect(texts).toEqual(['', '', '', 'None', 'null', 'NULL and void', 'NA']);
   expect(notes).toMatchObject([{ code: 'no-value', args: { count: 3 } }]);
 });
 
-it('reads texts that were saved twice as UTF-8, names of columns too', async () => {
+it('repairs double-encoded UTF-8, in column names too', async () => {
   const once = 'id,Übersicht\n1,"Größe 3 cm, ‚à gauche‘ – 5 €"\n2,São Paulo\n';
   const twice = Buffer.from(Buffer.from(once).toString('latin1'));
   const path = write(temporaryFolder(), 'a.csv', twice);

@@ -28,8 +28,8 @@ const wanted = [
   { id: '2', ward: 'B', text: 'Cough at night' },
 ];
 
-describe('quote signs', () => {
-  it('are letters where an export does not quote: no patient is merged into another', async () => {
+describe('quotation marks', () => {
+  it('are literal in an export that does not quote, so that no rows are merged', async () => {
     const lines = [
       'id\tperson\tward\ttext',
       '1\tP1\tA\tPain in the knee',
@@ -45,7 +45,7 @@ describe('quote signs', () => {
     );
   });
 
-  it('are judged by the whole file, however far down the first one stands', async () => {
+  it('are interpreted from the whole file, however late the first one comes', async () => {
     const many = Array.from(
       { length: 60_000 },
       (_, id) => `${id}\t${id % 2 === 0 ? 'A' : 'B'}\tSome words of a letter`,
@@ -58,7 +58,7 @@ describe('quote signs', () => {
     expect(rows[50_001]).toEqual({ id: '50001', ward: 'B', text: 'Some words of a letter' });
   });
 
-  it('that take in whole rows cost these rows, which are named, also where the last stands on a line of its own', async () => {
+  it('that swallow a whole row cause a row error, even if the closing one is on its own line', async () => {
     const rows = Array.from(
       { length: 300 },
       (_, id) => `${id}\t${id % 2 === 0 ? 'A' : 'B'}\t"Words, with ""this"" in them"`,
@@ -70,7 +70,7 @@ describe('quote signs', () => {
     expect(summary.rowErrors).toBeGreaterThan(0);
   });
 
-  it('enclose texts with line breaks, delimiters and doubled quotes, also between tabs', async () => {
+  it('enclose texts with line breaks, delimiters and doubled quotes, in TSV too', async () => {
     for (const delimiter of ['\t', ',', ';'])
       expect(
         (
@@ -85,7 +85,7 @@ describe('quote signs', () => {
       ]);
   });
 
-  it('that are opened and not closed cost their own row, which is named, and no other', async () => {
+  it('that are never closed invalidate only their own row, which is reported', async () => {
     const rows = Array.from({ length: 300 }, (_, id) => `${id},${id % 2 === 0 ? 'A' : 'B'},"Words, with a comma"`);
     rows[100] = '100,A,"Words, without an end';
     const { rows: found, summary } = await read('letters.csv', `id,ward,text\n${rows.join('\n')}\n`);
@@ -155,7 +155,7 @@ describe('tables as they are saved', () => {
     expect(found).toEqual(codes);
   });
 
-  it('reads reports printed in pages, with titles, totals and the names on each', async () => {
+  it('reads paginated reports with a title, totals and a header on each page', async () => {
     const pages = [1, 2, 3].map((page) => Array.from({ length: 5 }, (_, index) => 10 * page + index));
     const texts = pages.flat().map((id) => [String(id), `Some words of letter ${id}`]);
     const spreadsheet = pages.map(
@@ -187,7 +187,7 @@ describe('tables as they are saved', () => {
     ]);
   });
 
-  it('reads quote signs behind a backslash, as Spark and MySQL write them', async () => {
+  it('reads backslash-escaped quotes, as Spark and MySQL write them', async () => {
     const { rows } = await read(
       'letters.csv',
       String.raw`id,ward,text
@@ -198,7 +198,7 @@ describe('tables as they are saved', () => {
     expect(rows.map((row) => row['text'])).toEqual(['Says "no", goes', 'Path C:\\, "x"']);
   });
 
-  it('takes the end of a torn text for no row, though patients come again and no row is whole', async () => {
+  it('does not read the rest of a broken line as a row, even if patient IDs repeat and every row is broken', async () => {
     const torn = (id: number): string => `P${id % 3};Pain since\nMonday and ${id} days;${'AB'[id % 2]}\n`;
     const whole = (id: number): string => `P${id % 3};Pain for ${id} days;${'AB'[id % 2]}\n`;
     const ids = Array.from({ length: 300 }, (_, id) => id);
@@ -214,7 +214,7 @@ describe('tables as they are saved', () => {
     expect(rows.every(({ person }) => /^P\d$/.test(person ?? ''))).toBe(true);
   });
 
-  it('says so where a file ends in the middle of a row', async () => {
+  it('reports a file that ends in the middle of a row', async () => {
     const whole = Array.from({ length: 200 }, (_, id) => `${id};"Words; of ${id}";${'AB'[id % 2]}\n`).join('');
     for (const end of ['200;"Words; of', '200;Wor']) {
       const { records, summary } = await readAll(write(temporaryFolder(), 'a.csv', `id;text;ward\n${whole}${end}`));
@@ -225,7 +225,7 @@ describe('tables as they are saved', () => {
     expect(codes).toEqual([]);
   });
 
-  it('takes last cells that are missing as empty, and says so', async () => {
+  it('treats missing trailing cells as empty, and says so', async () => {
     const { rows, codes } = await read(
       'letters.csv',
       'id,ward,text,remark\n1,A,Pain in the knee,call back\n2,B,Cough at night\n3,A,Rash on both arms\n',
@@ -234,7 +234,7 @@ describe('tables as they are saved', () => {
     expect(codes).toEqual(['short-rows']);
   });
 
-  it('takes no half of a text for a row: a line break without quotes costs the row, which is named', async () => {
+  it('drops and reports both halves of a row with an unquoted line break', async () => {
     const lines = Array.from({ length: 400 }, (_, id) => `${id},${id % 2 === 0 ? 'A' : 'B'},Words`);
     lines[200] = '200,A,Words that go on\non the next line';
     const { rows, summary } = await read('letters.csv', `id,ward,text\n${lines.join('\n')}\n`);
@@ -243,7 +243,7 @@ describe('tables as they are saved', () => {
     expect(summary.firstRowErrors.map(({ line }) => line)).toEqual([202, 203]);
   });
 
-  it('gives columns without a name of their own one, and says so', async () => {
+  it('renames unnamed and duplicate columns, and says so', async () => {
     const unnamed = await read('letters.csv', ',text,ward\n0,Pain in the knee,ortho\n1,Cough at night,lung\n');
     expect(unnamed.rows[0]).toEqual({ 'column 1': '0', text: 'Pain in the knee', ward: 'ortho' });
     const repeated = await read('letters.csv', 'text,ward,text\nPain,A,left\nCough,B,dry\n');
@@ -251,12 +251,12 @@ describe('tables as they are saved', () => {
     expect([unnamed.codes, repeated.codes]).toEqual([['columns-renamed'], ['columns-renamed']]);
   });
 
-  it('reads the row numbers that R writes without a name above them', async () => {
+  it('reads the row numbers that R writes without a column name', async () => {
     const { rows } = await read('letters.csv', '"ward","text"\n"1","A","Pain in the knee"\n"2","B","Cough at night"\n');
     expect(rows[1]).toEqual({ 'column 1': '2', ward: 'B', text: 'Cough at night' });
   });
 
-  it('finds a name with a line break in it', async () => {
+  it('reads a column name that contains a line break', async () => {
     const path = write(temporaryFolder(), 'letters.csv', 'id,"Ward\n(code)",text\n1,A,Pain in the knee\n2,B,Cough\n');
     const { records } = await readAll(path);
     expect(records.map(({ fields }) => fields)).toEqual([
@@ -279,7 +279,7 @@ describe('tables as they are saved', () => {
   });
 });
 
-it('takes the words that Python writes for numbers that are none as empty cells', async () => {
+it('treats Python’s NaN and Infinity in JSON as empty cells', async () => {
   const { rows } = await read(
     'letters.jsonl',
     '{"id": NaN, "ward": "A", "text": "NaN is no number"}\n{"id": -Infinity, "ward": "B", "text": "Cough"}\n',
@@ -293,7 +293,7 @@ it('takes the words that Python writes for numbers that are none as empty cells'
 describe('labels that differ in case only', () => {
   const content = 'ward,text\nCardiology,a\ncardiology,b\nCARDIOLOGY,c\nUrology,d\n';
 
-  it('stay apart, are told, and are one when a person says so', async () => {
+  it('stay distinct with a warning, and are merged on request', async () => {
     const { dataset } = await read('letters.csv', content);
     expect(dataset.labels).toHaveLength(4);
     expect(dataset.notes.map(({ message }) => message)).toEqual([
@@ -305,7 +305,7 @@ describe('labels that differ in case only', () => {
     expect(asked.labels).toEqual(['Cardiology', 'Urology']);
   });
 
-  it('are those of a study, however they are written', async () => {
+  it('match the labels of a study regardless of case', async () => {
     const path = write(temporaryFolder(), 'letters.csv', 'same,text\nTRUE,a\nFALSE,b\n');
     const columns = { task: 'classification', text: 'text', label: 'same' } as const;
     const { labels } = await loadDataset({ path, ...columns, split: '1/0/0', seed: 1, labels: ['false', 'true'] });
@@ -313,7 +313,7 @@ describe('labels that differ in case only', () => {
   });
 });
 
-it('takes labels for one that differ only in blanks and in signs that nobody sees', async () => {
+it('merges labels that differ only in whitespace and invisible characters', async () => {
   const content =
     'ward,text\nInner medicine,a\nInner\u00a0medicine,b\nInner  medicine ,c\nInner medi\u00adcine\u200b,d\nUrology,e\n';
   const path = write(temporaryFolder(), 'letters.csv', content);
@@ -323,22 +323,22 @@ it('takes labels for one that differ only in blanks and in signs that nobody see
   expect(notes).toEqual([]);
 });
 
-describe('what a person typed', () => {
+describe('a column name that the user typed', () => {
   const options = { task: 'classification', split: '1/0/0', seed: 1 } as const;
 
-  it('names a column whatever its case, spaces and signs between words', async () => {
+  it('matches regardless of case, spaces and separators', async () => {
     const path = write(temporaryFolder(), 'letters.csv', 'Note Text,WARD_ID\nPain,A\nCough,B\n');
     const { examples } = await loadDataset({ path, ...options, text: 'note_text', label: 'ward id' });
     expect(examples.train.map(({ first }) => first)).toEqual(['Pain', 'Cough']);
   });
 
-  it('makes a first row the header that looks like data', async () => {
+  it('makes the first row the header, even if it looks like data', async () => {
     const path = write(temporaryFolder(), 'answers.csv', '2024,1\nPain,A\nCough,B\n');
     const { examples } = await loadDataset({ path, ...options, text: '2024', label: '1' });
     expect(examples.train).toHaveLength(2);
   });
 
-  it('is refused without a word of the rows where no line names the columns', async () => {
+  it('is refused without quoting any row if the file has no header', async () => {
     const path = write(
       temporaryFolder(),
       'letters.csv',

@@ -156,7 +156,7 @@ describe('other folders', () => {
     );
   });
 
-  it('names the files beside a table, but not a patient', async () => {
+  it('lists the unread files beside a table without revealing a patient’s name or number', async () => {
     const files = { ...threeParts('a.csv', 'b.csv', 'c.csv.bz2'), 'quernheim.pdf': '', 'MRN 4471200.dat': '' };
     expect((await unreadIn(files))?.args).toEqual({ count: 3, files: '…, c.csv.bz2, ….pdf' });
   });

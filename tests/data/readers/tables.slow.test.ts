@@ -41,7 +41,7 @@ describe('tables', () => {
     }
   });
 
-  it('takes UTF-16 without a mark, and Latin-1, as guesses that it says', async () => {
+  it('guesses Latin-1 and UTF-16 without a byte order mark, and reports the guess', async () => {
     const folder = temporaryFolder();
     const wide = write(folder, 'wide.csv', Buffer.from('id,text\n1,x\n', 'utf16le'));
     const latin = write(folder, 'latin.csv', Buffer.from('id,text\n1,caf\u00E9\n', 'latin1'));
@@ -78,7 +78,7 @@ describe('tables', () => {
     [';', 'a.csv'],
     ['\t', 'a.tsv'],
     ['|', 'a.txt'],
-  ])('finds out the delimiter %j', async (delimiter, name) => {
+  ])('detects the delimiter %j', async (delimiter, name) => {
     const path = write(
       temporaryFolder(),
       name,
@@ -88,12 +88,12 @@ describe('tables', () => {
     expect(await fieldsIn(path)).toEqual([{ id: '1', text: 'x' }]);
   });
 
-  it('takes mixed line ends', async () => {
+  it('accepts mixed line endings', async () => {
     const path = write(temporaryFolder(), 'a.csv', 'a,b\r\n1,2\n3,4\r5,6\r\n');
     expect((await fieldsIn(path)).map(({ a }) => a)).toEqual(['1', '3', '5']);
   });
 
-  it('reads as a table what is one, whatever it is called, and says so', async () => {
+  it('reads a table with an unknown file extension, and says so', async () => {
     const report = await inspectSource(write(temporaryFolder(), 'export.dat', table));
     expect(report).toMatchObject({ kind: 'csv', confidence: 'medium' });
     expect(report.notes.map(({ code }) => code)).toEqual(['extension']);
@@ -109,7 +109,7 @@ describe('tables', () => {
     );
   });
 
-  it('counts every bad row, keeps the first twenty with their lines, and goes on', async () => {
+  it('counts every bad row, keeps the first twenty with their lines, and continues', async () => {
     const bad = new Set(Array.from({ length: 25 }, (_, index) => index * 100));
     const path = write(
       temporaryFolder(),
@@ -139,7 +139,7 @@ describe('tables', () => {
     expect(bytes).toBeLessThan(600_000);
   });
 
-  it('says what columns hold, how often, how different and how long', async () => {
+  it('reports each column’s type, filled cells, distinct values and average length', async () => {
     const path = write(
       temporaryFolder(),
       'a.csv',
@@ -161,7 +161,7 @@ describe('tables', () => {
     ]);
   });
 
-  it('reckons the rows of a large file from its beginning within 5 %', async () => {
+  it('estimates the row count of a large file from its beginning, within 5 %', async () => {
     const folder = temporaryFolder();
     const content = `id,text\n${Array.from({ length: 60_000 }, (_, id) => `${id},${'word '.repeat(10 + (id % 7))}\n`).join('')}`;
     for (const path of [write(folder, 'a.csv', content), write(folder, 'a.csv.gz', gzipSync(content))]) {
@@ -171,7 +171,7 @@ describe('tables', () => {
     }
   });
 
-  it('reads what a writer that quotes every field wrote, for any texts', async () => {
+  it('round-trips any texts from a writer that quotes every field', async () => {
     const folder = temporaryFolder();
     const quote = (text: string): string => `"${text.replaceAll('"', '""')}"`;
     // A line end of a row may be another than those in its texts; blank rows at the end are none.
@@ -200,7 +200,7 @@ describe('tables', () => {
   /** A folder with MedQuAD and Medical Abstracts, which are too large to come with the project. */
   const realSets = process.env['CLOISTER_DATA_SETS'];
 
-  it.skipIf(realSets === undefined)('reads the real sets where they are there', async () => {
+  it.skipIf(realSets === undefined)('reads the real datasets, if they are available', async () => {
     expect(await fieldsIn(join(realSets ?? '', 'medquad.jsonl'))).toHaveLength(16_402);
     expect(await fieldsIn(join(realSets ?? '', 'medical_abstracts.csv'))).toHaveLength(2888);
   });
@@ -209,7 +209,7 @@ describe('tables', () => {
 describe('reading', () => {
   const content = `id,text\n${Array.from({ length: 50_000 }, (_, id) => `${id},some words\n`).join('')}`;
 
-  it('says how far it is, in bytes on disk, and ends at the end', async () => {
+  it('reports progress in bytes on disk, up to the file’s size', async () => {
     const folder = temporaryFolder();
     for (const path of [write(folder, 'a.csv', content), write(folder, 'a.csv.gz', gzipSync(content))]) {
       const seen: [number, number, number][] = [];
@@ -228,7 +228,7 @@ describe('reading', () => {
     }
   });
 
-  it('stops when it is told to, and says what it had', async () => {
+  it('stops when aborted, and reports an incomplete summary', async () => {
     const path = write(temporaryFolder(), 'a.csv', content);
     const controller = new AbortController();
     const summaries: unknown[] = [];
@@ -282,7 +282,7 @@ describe('reading', () => {
       });
   });
 
-  it('never fails otherwise than by a Failure, whatever bytes a file holds', async () => {
+  it('throws only a Failure, whatever bytes a file holds', async () => {
     const folder = temporaryFolder();
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 300 }),
@@ -305,7 +305,7 @@ describe('reading', () => {
 });
 
 describe('JSON Lines', () => {
-  it('reads plain objects as training does, and hands lists on as JSON', async () => {
+  it('reads the values of plain objects as text, and lists as JSON', async () => {
     const path = write(
       temporaryFolder(),
       'a.jsonl',
@@ -329,7 +329,7 @@ describe('JSON Lines', () => {
     });
   });
 
-  it('reads the rows that one object holds, and objects within a row as columns', async () => {
+  it('reads rows wrapped in one object, and flattens nested objects into columns', async () => {
     const rows = [
       { id: 1, report: { kind: 'A', text: 'Pain: [3, "4"]' }, codes: ['I20'] },
       { id: 2, report: { kind: 'B', text: 'Cough' }, codes: [] },

@@ -19,7 +19,7 @@ const wanted = [
 ];
 
 describe('a workbook', () => {
-  it('of Excel is read with its shared texts, numbers and names', async () => {
+  it('from Excel is read with its shared strings, numbers and column names', async () => {
     const path = join(import.meta.dirname, '../../fixtures/workbooks/letters.xlsx');
     const found = await fieldsIn(path);
     expect(found).toHaveLength(2);
@@ -27,7 +27,7 @@ describe('a workbook', () => {
     expect(await inspectSource(path)).toMatchObject({ kind: 'workbook', encoding: null, rowsEstimate: 2 });
   });
 
-  it('gives the first sheet that holds a table, says so, and another that is named', async () => {
+  it('is read from the first sheet with a table, with a note, or from the sheet that is named', async () => {
     const path = write(
       temporaryFolder(),
       'letters.xlsx',
@@ -51,7 +51,7 @@ describe('a workbook', () => {
     );
   });
 
-  it('gives the sheet that has the columns which a person named', async () => {
+  it('is read from the sheet that has the columns that the user named', async () => {
     const duties = [
       ['Name', 'Days'],
       ['Desk', 'Monday'],
@@ -61,7 +61,7 @@ describe('a workbook', () => {
     expect(await fieldsIn(path, { named: ['text', 'clinic'] })).toEqual([{ Name: 'Desk', Days: 'Monday' }]);
   });
 
-  it('whose table goes on from sheet to sheet can be read as one', async () => {
+  it('whose table continues over several sheets can be read as one table', async () => {
     const [header = [], one = [], two = []] = rows;
     const path = write(
       temporaryFolder(),
@@ -91,7 +91,7 @@ describe('a workbook', () => {
     );
   });
 
-  it('has a sheet that is called as all of them are', async () => {
+  it('with a sheet named "All" reads only that sheet for the choice "all"', async () => {
     const path = write(temporaryFolder(), 'letters.xlsx', workbook({ Letters: rows, All: rows.slice(0, 2) }));
     expect(await fieldsIn(path, { sheet: 'all' })).toEqual(wanted.slice(0, 1));
     expect((await inspectSource(path)).hasAlikeSheets).toBe(false);
@@ -102,7 +102,7 @@ describe('a workbook', () => {
     expect(await fieldsIn(write(temporaryFolder(), 'letters.xlsx', workbook({ Letters: shifted })))).toEqual(wanted);
   });
 
-  it('gives each row what is merged over several', async () => {
+  it('copies a merged cell to each row that it spans', async () => {
     const cell = (place: string, text: string): string => `<c r="${place}" t="inlineStr"><is><t>${text}</t></is></c>`;
     const excel = zipFile({
       'xl/workbook.xml': '<workbook xmlns:r="r"><sheets><sheet name="S" r:id="a"/></sheets></workbook>',
@@ -140,7 +140,7 @@ describe('a workbook', () => {
       ]);
   });
 
-  it('finds the names below groups, where others are merged over both lines', async () => {
+  it('finds the column names in a two-row header with column groups', async () => {
     const groups = [
       ['id', 'Report', '', 'ward'],
       ['id', 'text', 'size', 'ward'],
@@ -154,21 +154,21 @@ describe('a workbook', () => {
     ]);
   });
 
-  it('tells nothing of last cells that are empty', async () => {
+  it('gives no note about empty trailing cells', async () => {
     const [names = [], ...others] = rows;
     const noted = [[...names, 'remark'], ...others.map((row, index) => (index === 0 ? [...row, 'seen'] : row))];
     const { summary } = await readAll(write(temporaryFolder(), 'letters.xlsx', workbook({ Letters: noted })));
     expect([summary.rows, summary.notes]).toEqual([others.length, []]);
   });
 
-  it('keeps the rows around a line of one cell, which no line break can have torn', async () => {
+  it('keeps the rows around a single-cell row, and does not treat them as broken lines', async () => {
     const [names = [], ...others] = rows;
     const grouped = [names, ...others.flatMap((row) => [['Ward'], row])];
     const found = await fieldsIn(write(temporaryFolder(), 'letters.xlsx', workbook({ Letters: grouped })));
     expect(found.filter(({ text }) => text !== '')).toEqual(wanted);
   });
 
-  it('shows dates as days, formulas as what they gave, and texts without their format', async () => {
+  it('reads dates as dates, formulas as their results, and rich text as plain text', async () => {
     const path = write(
       temporaryFolder(),
       'letters.xlsx',
@@ -191,7 +191,7 @@ describe('a workbook', () => {
     ]);
   });
 
-  it('of OpenDocument is read alike, without remarks on cells', async () => {
+  it('in OpenDocument format is read the same way, ignoring repeated empty rows and cells', async () => {
     const cell = (text: string): string =>
       `<table:table-cell office:value-type="string"><text:p>${text}</text:p></table:table-cell>`;
     const content = `<office:document-content xmlns:office="o" xmlns:table="t" xmlns:text="x"><office:body><office:spreadsheet><table:table table:name="Letters">${rows
@@ -220,7 +220,7 @@ describe('a workbook', () => {
   });
 });
 
-describe('a workbook that is none is refused quickly', () => {
+describe('an invalid workbook is refused quickly', () => {
   it.each([
     [
       'that unpacks to a thousand times its size',

@@ -216,7 +216,7 @@ it.each([
   [5, 0, 'unclear'],
   [2, 10, 'worse'],
   [1000, 1000, 'unclear'],
-])('calls a model that gains %i rows and loses %i %s', (gained, lost, verdict) => {
+])('judges a model that gains %i rows and loses %i as %s', (gained, lost, verdict) => {
   const rightIf = (isGained: boolean) =>
     new Map(Array.from({ length: gained + lost }, (_, row) => [row, row < gained === isGained]));
   expect(compareRows(rightIf(false).set(-1, true), rightIf(true))).toEqual({
@@ -230,7 +230,7 @@ it.each([
 const seeds = Array.from({ length: isSoak ? 40 : 2 }, (_, seed) => seed);
 
 it.each(seeds)(
-  'loses no human value and scores no model on a seen row, through additions, withdrawals and kills (seed %i)',
+  'loses no entered label and scores no model on a seen row, through additions, withdrawals and kills (seed %i)',
   async (seed) => {
     const random = createRandom(seed, 'additions');
     let site: Awaited<ReturnType<typeof openGrowing>> = await growingDataset(seed % 2 ? { fields: labelledInApp } : {});

@@ -39,7 +39,7 @@ it('names the erasure of the dataset if it happens during a check', async () => 
   await expect(first.expectPermitted()).rejects.toThrow(/its rows were removed/);
 });
 
-it('goes on after a withdrawal only when a person says so, without the rows', async () => {
+it('resumes after a withdrawal only on request, and without the withdrawn rows', async () => {
   const { data, rows, open, first } = await joinedStudy();
   const keys = rows.slice(0, 3).map((row) => row.split(',')[0] ?? '');
   await data.log.use(

@@ -104,7 +104,7 @@ it.each([
     'The certificate after',
     () => vi.spyOn(DatasetRegistry.prototype, 'usesOf').mockReturnValue([]),
   ],
-])('catches a product that %s, as release 0.4.0 did', async (_, message, introduceFault) => {
+])('catches an implementation that %s, as release 0.4.0 did', async (_, message, introduceFault) => {
   const fault = introduceFault();
   onTestFinished(() => fault.mockRestore());
   await expect(runSequence(1, 2)).rejects.toThrow(message);

@@ -7,7 +7,7 @@ import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-it('erases at the next opening what a killed process had certified as erased', async () => {
+it('completes at the next start an erasure that a killed process had already certified', async () => {
   const folder = temporaryFolder();
   const home = join(folder, 'home');
   const source = join(folder, 'questions.csv');

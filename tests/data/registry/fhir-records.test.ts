@@ -4,7 +4,7 @@ import { recordSchema } from '../../../src-enclave/common/schemas/datasets/recor
 import { toFhirR5 } from '../../../src-enclave/data/registry/export/fhir-r5.ts';
 import { consent } from '../../support/screens/governance-samples.ts';
 
-it('holds no empty list, text or object, which FHIR forbids, though the record has some', () => {
+it('exports no empty list, string or object, which FHIR forbids, even if the record has some', () => {
   const isEmpty = (value: unknown): boolean => ['[]', '{}', '""', 'null'].includes(JSON.stringify(value));
   const empty: string[] = [];
   const resource = toFhirR5(recordSchema.parse({ ...consent, permittedUse: [] }));

@@ -49,7 +49,7 @@ async function readNotes(): Promise<string> {
 }
 
 describe('findings that are decided one by one', () => {
-  it('count as decided once each is, and stand so on the card', async () => {
+  it('count as decided once each has a decision, and appear so on the dataset card', async () => {
     const id = await readNotes();
     const { findings } = await data.imports.findings(id, { class: 'phone', after: null, most: 50 });
     expect(findings).toHaveLength(3);
@@ -68,7 +68,7 @@ describe('findings that are decided one by one', () => {
     expect(identifiers.singly.mask).toBe(3);
   });
 
-  it('count although the source is read after they were decided', async () => {
+  it('still count if the source is read again after the decisions', async () => {
     const id = await readNotes();
     const { findings } = await data.imports.findings(id, { class: null, after: null, most: 50 });
     await data.imports.answer(id, 'identifiers', {
@@ -80,7 +80,7 @@ describe('findings that are decided one by one', () => {
   });
 });
 
-it('refuses a permission that outlives its approval, or is over, where it is answered', async () => {
+it('refuses, at the permission step, a permission that has expired or outlives its approval', async () => {
   const id = await readNotes();
   const permission = { ...answers.permission, validUntil: '2087-06-30' };
   expect(blocking(await data.imports.answer(id, 'permission', permission))).not.toContainEqual([
@@ -101,7 +101,7 @@ it('refuses a permission that outlives its approval, or is over, where it is ans
   await data.imports.cancel(id);
 });
 
-it('keeps what is typed and is no answer yet, whatever else goes on, until the import is removed', async () => {
+it('keeps unsubmitted form input during other work, until the import is removed', async () => {
   const { id } = await data.imports.begin(path, answers.source);
   expect(await data.imports.forms(id)).toBeNull();
   const forms = importFormsSchema.parse({

@@ -36,7 +36,7 @@ const answersFor = (dataset: string, columns: ImportAnswer<'fields'>['columns'])
   });
 
 describe('an import', () => {
-  it('takes a FHIR Bulk Data export, by person, with its letters masked', async () => {
+  it('imports a FHIR Bulk Data export, split by patient, with its letters redacted', async () => {
     const source = writeFhirExport(join(folder, 'fhir'), { seed: 1, patients: 120 });
     const { id, suggestions } = await data.imports.begin(source);
     await data.imports.cancel(id);
@@ -55,7 +55,7 @@ describe('an import', () => {
     );
   });
 
-  it('takes an OMOP extract', async () => {
+  it('imports an OMOP extract', async () => {
     const source = writeOmopExtract(join(folder, 'omop'), { seed: 2, patients: 120 });
     const { id, suggestions } = await data.imports.begin(source);
     await data.imports.cancel(id);
@@ -66,7 +66,7 @@ describe('an import', () => {
     expect(card).toMatchObject({ source: { kind: 'omop', rowErrors: 0 }, split: { isByPerson: true } });
   });
 
-  it('counts rows that say the same or nearly the same on both sides of the split, and refuses until they are on one', async () => {
+  it('counts duplicates and near-duplicates across the split, and refuses until they are in one set', async () => {
     const words =
       'patient seen today stable since admission no fever blood pressure normal follow up planned in two weeks with'.split(
         ' ',
@@ -101,7 +101,7 @@ describe('an import', () => {
     expect(data.datasets.find('twins', null)?.state).toBe('ready');
   });
 
-  it('is registered once, though the program ended before the import was removed', async () => {
+  it('is registered once, even if the program ended before its draft was removed', async () => {
     const path = join(folder, 'once.csv');
     const rows = Array.from({ length: 60 }, (_, row) => `note ${row} of the ward,${row % 2 === 0 ? 'yes' : 'no'}`);
     writeFileSync(path, ['note,label', ...rows, ''].join('\n'));
@@ -122,7 +122,7 @@ describe('an import', () => {
     expect(data.datasets.versionsOf('once')).toHaveLength(1);
   });
 
-  it('refuses a class that it does not know, and keeps what was answered before', async () => {
+  it('refuses an unknown identifier class, and keeps the earlier answers', async () => {
     const path = join(folder, 'twins.csv');
     const { id } = await data.imports.begin(path);
     await expect(data.imports.answer(id, 'identifiers', { decisions: { ssn: 'mask' } })).rejects.toThrow(/class "ssn"/);

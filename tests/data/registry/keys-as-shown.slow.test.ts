@@ -35,7 +35,7 @@ async function hospital() {
   };
 }
 
-it('finds a key as it is shown and as it is stored', async () => {
+it('finds a patient ID both as Excel displays it and as Excel stores it', async () => {
   const { add, withdraw: take, withdrawn } = await hospital();
   const cells: Cell[] = [
     ['4821', '00000000'],
@@ -49,7 +49,7 @@ it('finds a key as it is shown and as it is stored', async () => {
   expect([signed.certificate.people, signed.certificate.rows, unmatched, await withdrawn()]).toEqual([5, 5, [], 5]);
 });
 
-it('finds keys in what the first readers made of them, and keeps them out of a new import', async () => {
+it('finds IDs that an earlier release misread, and keeps those patients out of a new import', async () => {
   const { add, age, withdraw: take, withdrawn } = await hospital();
   await add('xlsx', ['4821', '12', '2031-12-29', '4827361940572619776', '4823']);
   age();
@@ -66,7 +66,7 @@ it('finds keys in what the first readers made of them, and keeps them out of a n
   expect(await withdrawn()).toBe(5);
 });
 
-it('finds an id that JSON was rounded to by the first readers, and only suggests one that a file has', async () => {
+it('matches a rounded JSON ID if an earlier release read it, and otherwise only suggests it', async () => {
   const { add, age, withdraw: take } = await hospital();
   await add('jsonl', ['4827361940572620000']);
   expect((await take('4827361940572619483')).unmatched).toMatchObject([{ near: ['4827361940572620000'] }]);
@@ -74,7 +74,7 @@ it('finds an id that JSON was rounded to by the first readers, and only suggests
   expect((await take('4827361940572619483')).signed.certificate).toMatchObject({ people: 1, rows: 1 });
 });
 
-it('tells 007 from 7 where both are people, and else takes one for the other', async () => {
+it('tells 007 from 7 if both are patients, and otherwise ignores leading zeros', async () => {
   const { add, withdraw: take, withdrawn } = await hospital();
   await add('jsonl', ['007', '7', '0008', '9']);
   const { foundAs } = await take('007', '8', '0009');
@@ -85,7 +85,7 @@ it('tells 007 from 7 where both are people, and else takes one for the other', a
   expect(await withdrawn()).toBe(3);
 });
 
-it('names a dataset in which no key can find anybody', async () => {
+it('lists a dataset without patient IDs as not searched', async () => {
   const { add, withdraw: take } = await hospital();
   await add('jsonl', ['7'], { fields: { columns: { chq: 'text', faq: 'pair', entails: 'answer' } } });
   expect((await take('7')).signed.certificate).toMatchObject({ people: 0, notSearched: ['questions'] });

@@ -44,7 +44,7 @@ const textsOf = async (data: Awaited<ReturnType<typeof imported>>['data']): Prom
   return [...examples.train, ...examples.validation, ...examples.test].map(({ first }) => first);
 };
 
-it('can be registered with every name masked; that nobody read a sample is told', async () => {
+it('registers a dataset with every name redacted, and warns that nobody has read a sample', async () => {
   const { data, id, view } = await imported();
   expect(view.state).toBe('ready-to-sign');
   expect(view.problems).toContainEqual(
@@ -57,7 +57,7 @@ it('can be registered with every name masked; that nobody read a sample is told'
   for (const doctor of doctors) expect(texts.join(' ')).not.toContain(doctor);
 });
 
-it('what a steward marks in one masked text is masked in all, and stands on the card as counts', async () => {
+it('redacts in all texts what a steward marks in one, and records only counts on the card', async () => {
   const { data, id, view } = await imported();
   const of = view.facts.sample?.of ?? '';
   const { texts, size } = await data.imports.sample(id, { after: 0, most: 60 });
@@ -78,7 +78,7 @@ it('what a steward marks in one masked text is masked in all, and stands on the 
   expect(kept).not.toContain('pim');
 });
 
-it('no miss in 60 means fewer than 5 in 100; what was read of other texts does not count', async () => {
+it('bounds the miss rate below 5% after 60 clean texts, and ignores a review of other texts', async () => {
   const { data, id, view } = await imported();
   const of = view.facts.sample?.of ?? '';
   const read = await data.imports.answer(id, 'identifiers', { ...maskAll, sample: { of, read: 60, left: [] } });

@@ -13,7 +13,7 @@ it.each([
   ['workbook', /hidden by a filter.*leading zeros/, /PDF/],
   ['json-lines', /15 digits/, /filter/],
   ['csv', /numbered rows/, /filter|PDF|15 digits/],
-])('of a source of the kind %s it names the faults of that kind alone', (kind, named, unnamed) => {
+])('lists only the known reader faults that apply to a source of the kind %s', (kind, named, unnamed) => {
   const said = misreadingsOf({ ...card, source: { ...source, kind } }).map(({ message }) => message);
   expect(said.join(' ')).toMatch(named);
   expect(said.join(' ')).not.toMatch(unnamed);
@@ -21,7 +21,7 @@ it.each([
 
 // The first readers took only these kinds.
 it.each(['csv', 'json-lines', 'parquet', 'workbook', 'omop', 'table-folder', 'text-folder', 'fhir-ndjson'])(
-  'whoever trains on %s is warned, unless the readers of today have read it',
+  'warns before training on %s, unless the current readers imported it',
   (kind) => {
     expect(misreadWarning({ ...card, dataset: 'letters', source: { ...source, kind } })).toMatchObject([
       { code: 'misread', message: expect.stringMatching(/^The dataset letters .* Import the dataset again\.$/) },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nearKeys } from '../../../src-enclave/data/registry/near-keys.ts';
 
-it('has what one slip of the hand may have made of a key, and not the key itself', () => {
+it('lists the likely typing errors of an ID, but not the ID itself', () => {
   const near = nearKeys('P0099');
   for (const meant of ['P0999', 'P099', 'P00099', 'P0009', 'p0099', 'P0909', 'PO099', '0099', 'P-0099'])
     expect([meant, near.has(meant)]).toEqual([meant, true]);

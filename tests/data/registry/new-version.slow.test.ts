@@ -148,7 +148,7 @@ it('restores hidden forms, but neither over a newer form nor for a withdrawn pat
   await expect(entered(2)).rejects.toMatchObject({ code: 'not-permitted' });
 });
 
-it('gives no value to another ID, patient or text, and finds it again when its record returns', async () => {
+it('copies no value to a changed ID, patient or text, and restores it when its record returns', async () => {
   const { reimport, entered } = await filled(6);
   const changes = [
     { note_id: 'E-1' },

@@ -87,7 +87,7 @@ it('charges a second run, and a second study, of the same name', async () => {
   ]);
 });
 
-it('lets a study with noise begin without spending, and still refuses its exact counts', async () => {
+it('lets a study with differential privacy begin without spending, and still refuses its exact counts', async () => {
   const data = await hospital();
   const use = { dataset: 'first', study: 'pilot', termsHash, terms: sampleTerms({ id: 'wards' }), hospital: 'ash' };
   const permit = new StudyPermit(datasetAccess(data, nowMs), { ...use, folder: temporaryFolder(), isCompared: false });
@@ -102,7 +102,7 @@ it('lets a study with noise begin without spending, and still refuses its exact 
   await expect(permit.ask({ learning: first, hasNews: false })).rejects.toThrow('would exceed the privacy budget');
 });
 
-it('still counts a run that learned without noise when a later budget refuses to resume it', async () => {
+it('still counts a run without differential privacy when a later budget refuses to resume it', async () => {
   const data = await hospital();
   await register(
     data,
@@ -121,7 +121,7 @@ it('still counts a run that learned without noise when a later budget refuses to
   expect(await privacyAccount(data.log, 'second')).toMatchObject({ withoutNoise: 1 });
 });
 
-it('is one for datasets with people or texts in common, also after the first was erased', async () => {
+it('shares one budget between datasets with common patients or texts, even after the first is erased', async () => {
   const data = await hospital();
   await train(data, 'first');
   const rekeyed = (lines: readonly string[]): string[] => lines.map((line) => `other-${line}`);
@@ -156,7 +156,7 @@ it('is one for datasets with people or texts in common, also after the first was
   });
 });
 
-it('travels with a backup, and is not counted twice where it comes back', async () => {
+it('restores the privacy account from a backup, and does not count it twice on the original computer', async () => {
   const [home, elsewhere, copies] = [temporaryFolder(), temporaryFolder(), temporaryFolder()];
   const data = await hospital(home);
   await train(data, 'first');

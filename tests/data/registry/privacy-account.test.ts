@@ -29,7 +29,7 @@ const delta = 1e-5;
 const newLog = (folder = temporaryFolder()): AuditLog => openAuditLog(folder, () => Date.parse('2026-12-22T09:00:00Z'));
 
 describe('the privacy account of a dataset', () => {
-  it('counts steps once, also where a run takes them again after a crash', async () => {
+  it('counts steps once, even if a run repeats them after a crash', async () => {
     const log = newLog();
     const run = { dataset, run: 'run-1' };
     await spendPrivacy(log, run, { ...learning, steps: 20 });
@@ -67,7 +67,7 @@ describe('the privacy account of a dataset', () => {
     expect(await privacyAccount(log, dataset)).toMatchObject({ budget: 8, runs: [{ steps: 50 }] });
   });
 
-  it('adds up runs so that it holds whatever each was planned after', async () => {
+  it('composes runs with Rényi accounting, which holds for adaptively chosen runs', async () => {
     const log = newLog();
     await spendPrivacy(log, { dataset, run: 'run-1' }, learning);
     await spendPrivacy(log, { dataset, run: 'run-2' }, other);
@@ -75,7 +75,7 @@ describe('the privacy account of a dataset', () => {
     expect(epsilon).toBeCloseTo(renyiEpsilon([noise(learning), noise(other)], delta), 4);
   });
 
-  it('counts hospitals of one run by the worst of them, and together where they may share people', async () => {
+  it('charges the maximum over a run’s hospitals, or composes them if they may share patients', async () => {
     for (const sharesPeople of [false, true]) {
       const log = newLog();
       for (const party of ['ash', 'birch'])
@@ -86,7 +86,7 @@ describe('the privacy account of a dataset', () => {
     }
   });
 
-  it('stops before the step that would exceed the budget, and takes nothing without noise', async () => {
+  it('stops before the step that would exceed the budget, and refuses a run without differential privacy', async () => {
     const folder = temporaryFolder();
     const log = newLog(folder);
     const [half, whole] = [25, 50].map((steps) => privacyLossEpsilon([{ ...noise(learning), steps }], delta));
@@ -103,7 +103,7 @@ describe('the privacy account of a dataset', () => {
     expect(epsilon).toBeLessThan(budget ?? 0);
   });
 
-  it('keeps the log from the first spending on, however old it is', async () => {
+  it('exempts the log from retention from the first spending on, however old it is', async () => {
     for (const hasSpent of [false, true]) {
       const folder = temporaryFolder();
       if (hasSpent) await spendPrivacy(newLog(folder), { dataset, run: 'run-1' }, learning);

@@ -33,7 +33,7 @@ const cloister = async (site: Site, ...words: string[]) =>
 const logText = (site: Site): string => readFileSync(segmentPath(join(site.home, 'ledger'), 1), 'utf8');
 
 describe('stored data that is older than the log', () => {
-  it('gets a withdrawal back with the same certificate, and does not reuse its number', async () => {
+  it('recovers a withdrawal with the same certificate, and does not reuse its number', async () => {
     const site = await Site.create();
     const tape = await site.save('vault');
     const signed = await site.withdraw('dill');
@@ -53,7 +53,7 @@ describe('stored data that is older than the log', () => {
     for (const entry of site.data.datasets.consent.register.entries) expect(files).not.toContain(entry.patients);
   });
 
-  it('certifies later runs, also a killed one and one on a version that was lost', async () => {
+  it('lists later runs on a certificate, including a killed one and one on a lost version', async () => {
     const site = await Site.create();
     const tape = await site.save('vault');
     await site.train('first');
@@ -94,7 +94,7 @@ describe('stored data that is older than the log', () => {
   });
 });
 
-describe('a log that lacks what the stored data knows', () => {
+describe('a log that lacks events that the stored data has', () => {
   it('gets the exports, descendants and withdrawals on a new computer', async () => {
     const site = await Site.create();
     const monday = await site.save('vault');
@@ -236,7 +236,7 @@ it('completes a withdrawal that was logged when the disk became full', async () 
   expect(listCertificates(site.data.vault)).toMatchObject([{ certificate: { id: 'WC-0001', rows: 1 } }]);
 });
 
-it('opens without locking the log, and beside a damaged log, which permits no run', async () => {
+it('opens the data without locking the log, and even with a damaged log, which blocks runs', async () => {
   const site = await Site.create();
   await site.plainLog.use(async () => await site.whileClosed(() => undefined));
   await site.whileClosed(() => writeFileSync(segmentPath(join(site.home, 'ledger'), 1), `damaged\n${logText(site)}`));

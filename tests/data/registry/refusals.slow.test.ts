@@ -137,7 +137,7 @@ it('accepts a label about consent, and a column that the steward has explained',
   }
 });
 
-it('keeps a reading for a dataset whose release stored no choices, and takes no path from the app', async () => {
+it('remembers how to read the consent column if an earlier release stored no choices, and takes no path from the app', async () => {
   const site = await growingDataset();
   site.data.vault.database.run('delete from import_choices', []);
   const addition = { dataset: 'letters', path: letterFile(rows) };

@@ -70,7 +70,7 @@ it('keeps the first and the latest of repeated refusals, and one of repeated con
   expect(await leftOut(site)).toEqual(['kale']);
 });
 
-it('lets a newer list of those who may stay lift only what such a list caused', async () => {
+it('lets a newer keep list lift only the exclusions that a keep list caused', async () => {
   const site = await Site.create();
   await site.import('second', [...patients, 'yam']);
   await commit(site, stated('column', 'refused', ['kale'], inYear(2019)));
@@ -97,7 +97,7 @@ it('stops a run when a consent ends', async () => {
   expect(await countsOf({ data })).toMatchObject({ patients: 20, expired: 1, notRecorded: 19 });
 });
 
-it('gives a run no rows that it lacked at its start, and notices an exchange of patients', async () => {
+it('gives a run no rows that it lacked at its start, and does not resume if one patient replaced another', async () => {
   const site = await Site.create();
   await site.withdraw('kale');
   const running = await site.open();
@@ -118,7 +118,7 @@ it.each([
   ['another question on the same letters', letters(0, 30), false, 1],
   ['another project of an earlier release', letters(40, 70), true, 0],
   ['another question of an earlier release', letters(0, 30), true, 1],
-])('tells running numbers apart from those of %s', async (_, rows, isEarlier, refused) => {
+])('does not confuse serial patient IDs of unrelated datasets: %s', async (_, rows, isEarlier, refused) => {
   const site = await growingDataset();
   await site.data.imports.sign((await site.beginSecond(letterFile(rows))).id);
   for (const table of isEarlier ? ['register_item', 'id_widths'] : [])

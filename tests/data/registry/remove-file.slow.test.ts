@@ -64,7 +64,7 @@ it('survives a restore to before the removal, and to before the file', async () 
   expect(await site.rows()).toHaveLength(35);
 });
 
-it('takes labelled rows out of training, and returns their labels with the right file', async () => {
+it('takes labelled rows out of training, and restores their labels when the rows are added again', async () => {
   const site = await growingDataset({ fields: labelledInApp });
   const trainedRows = async (): Promise<number> => {
     const { train, test } = (await site.data.datasets.load(dataset, null)).examples;
@@ -131,7 +131,7 @@ it('reverts single fields of a form, and keeps a reviewed form', async () => {
   expect(await site.rows(2)).toHaveLength(30);
 });
 
-it.each([0, 1, 2])('leaves what the remaining files and people gave, in any order (seed %i)', async (seed) => {
+it.each([0, 1, 2])('keeps just the values of remaining files and users, in any order (seed %i)', async (seed) => {
   const random = createRandom(seed, 'remove-file');
   const site = await growingDataset();
   const files = new Map([[1, letters(0, 30)]]);

@@ -50,7 +50,7 @@ it('refuses stored rows and files to a process that has not confined itself, but
   expect((await loadSample('pairs')).examples.train.length).toBeGreaterThan(0);
 });
 
-it('counts the rows that are left, and finds the same people, without reading a row', async () => {
+it('counts the remaining rows, and finds shared patients, without reading a row', async () => {
   // The marks of the first dataset take more than one piece.
   const { data } = await hospitalWith({ first: [0, 1100], overlapping: [1099, 20], strangers: [5000, 20] });
   await withdrawFrom(data, { scope: 'list', keys: ['p0', 'p7', 'p1098'], dataset: 'first' });
@@ -68,7 +68,7 @@ it('counts the rows that are left, and finds the same people, without reading a 
   expect(await relatedIn(data)('first', ['overlapping', 'strangers'])).toEqual(['overlapping']);
 });
 
-it('writes lost marks again, and erases them with the rows', async () => {
+it('rebuilds damaged row marks, and erases them with the rows', async () => {
   const { data, content } = await hospitalWith({ first: [0, 20] });
   const { card } = data.datasets.version('first', null);
   const marks = [...(await data.datasets.marks.of(card))];

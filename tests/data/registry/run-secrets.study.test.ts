@@ -75,13 +75,13 @@ it.each([
   expect(keysLeft()).toBe(0);
 });
 
-it('deletes them when the consent is withdrawn', async () => {
+it('deletes a run’s keys when the consent is withdrawn', async () => {
   const { service, data, keysLeft } = await runsWithKeys();
   await service.handlers.records.withdrawConsent({ id: data.records.consentsOf(dataset)[0]?.id ?? '' });
   expect(keysLeft()).toBe(0);
 });
 
-it('deletes them on `dataset remove`, which does not reset the budget of its people', async () => {
+it('deletes a run’s keys on `dataset remove`, which does not reset its patients’ privacy budget', async () => {
   const { home, folder, service, keysLeft } = await runsWithKeys();
   await service.end();
   const cloister = async (words: string): Promise<unknown> => {
@@ -106,7 +106,7 @@ it('deletes keys that an earlier release left behind when it erased the dataset'
   expect(keysLeft()).toBe(0);
 });
 
-it('keeps them when an approval expires, and when the withdrawn person was in no run', async () => {
+it('keeps a run’s keys when an approval expires, and when the withdrawn patient was in no run', async () => {
   const { service, data, keysLeft, reopen } = await runsWithKeys();
   const request = { scope: 'person', keys: ['a stranger'], dataset } satisfies Request;
   await service.handlers.withdrawals.withdraw({ request, hospital: 'Ash' });

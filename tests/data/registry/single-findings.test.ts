@@ -31,7 +31,7 @@ async function imported(change: Partial<ImportAnswers> = {}) {
   return { data, id, view: await data.imports.work(id), answers };
 }
 
-it('are shown in clear, a page at a time, with every other one masked', async () => {
+it('shows findings unredacted, a page at a time, with the other findings in their context redacted', async () => {
   const { data, id, view } = await imported();
   const planted = view.facts.reading?.identifiers.find((entry) => entry.class === 'phone')?.findings ?? 0;
   expect(planted).toBe(40);
@@ -47,7 +47,7 @@ it('are shown in clear, a page at a time, with every other one masked', async ()
   for (const row of all) expect(logged).not.toContain(row);
 });
 
-it('go before the decision for their class; one that is kept needs a reason and a second signature', async () => {
+it('lets a single decision override its class; keeping a finding needs a reason and a second signature', async () => {
   const { data, id, answers } = await imported();
   const { findings } = await data.imports.findings(id, { class: 'phone', after: null, most: 3 });
   const [kept = '', dropped = ''] = findings.map((finding) => finding.id);
@@ -69,7 +69,7 @@ it('go before the decision for their class; one that is kept needs a reason and 
   expect(texts.filter((text) => text.includes('7946'))).toEqual([expect.stringContaining(phone(0))]);
 });
 
-it('name nothing once the text is another', async () => {
+it('ignores the decision on a finding if its text has changed', async () => {
   const { data, id } = await imported();
   const { findings } = await data.imports.findings(id, { class: 'phone', after: null, most: 1 });
   const other = (findings[0]?.id ?? '').replace(/[0-9a-f]{12}$/, '0123456789ab');

@@ -10,7 +10,7 @@ import { shortRows } from '../../support/cli-data.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-it('takes a person out whose number one export writes as 1007 and another as 1007.0', async () => {
+it('withdraws a patient whose ID one export writes as 1007 and another as 1007.0', async () => {
   const nowMs = (): number => Date.now();
   const data = await openStewardData(temporaryFolder());
   onTestFinished(() => data.close());

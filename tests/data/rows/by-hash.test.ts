@@ -17,7 +17,7 @@ const ways = {
   skewed: (rows: Rows) => partitionByHash(rows, { hospitals: 4, alpha: 0.5, seed: 1 }),
 };
 
-it.each(Object.entries(ways))('%s: one person fewer moves nobody else, and a person is in one part', (_, divide) => {
+it.each(Object.entries(ways))('%s: removing a patient moves no other, and each is in one part', (_, divide) => {
   const textsOf = (rows: Rows) => divide(rows).map((part) => part.map((index) => rows[index]?.first));
   for (const isByPerson of [true, false]) {
     const all = rowsOf(isByPerson);

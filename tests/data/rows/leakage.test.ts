@@ -82,7 +82,7 @@ it('checks each fold against the other folds only', async () => {
   expect([...leakage.inFolds([1, 1, 1, 0, 0]).flags]).toEqual([leaks.duplicate, 0, 0, leaks.duplicate, 0]);
 });
 
-it('keeps the bins by which release 0.2.0 grouped the rows of an import', () => {
+it('keeps the similarity hash bins by which release 0.2.0 grouped the rows of an import', () => {
   expect([...(signatureOf(times(24, (at) => `word${at}`).join(' '), null).bins ?? [])]).toEqual([
     11_393, 17_452, 7862, 25_990, 62_345, 53_392, 14_126, 6481,
   ]);

@@ -69,7 +69,7 @@ describe('partitionDirichlet', () => {
     expect(skew(0.3)).toBeGreaterThan(0.2);
   });
 
-  it('refuses what no draw can satisfy', () => {
+  it('refuses constraints that no random partition can satisfy', () => {
     const attempt = (labels: readonly number[], hospitals: number, alpha: number, minimum: number) => () =>
       partitionDirichlet(labels, hospitals, alpha, createRandom(1), minimum);
     const failure = expect.objectContaining({ code: 'too-many-hospitals' });

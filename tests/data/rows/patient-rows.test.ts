@@ -92,7 +92,7 @@ it('keeps every patient of a study in the same set when notes and patients are a
   expect(known(await inStudy(`${notes}${later}new,Admitted.,north\n`))).toEqual(known(before));
 });
 
-it('suggests the option only if the labels follow the patients', async () => {
+it('suggests --patient-level only if each patient’s notes share one label', async () => {
   const suggested = async (rows: string, options = {}) =>
     patientLevelSuggestion(await load(rows, { ...byNote, ...options }))?.message;
   expect(await suggested(notes)).toMatch(/Add --patient-level\.$/);

@@ -108,7 +108,7 @@ it.each<[Task, readonly string[], Record<string, string>, string | undefined]>([
   ['generation', ['instruction', 'output'], { input: 'The note.', history: '[]', id: '1' }, 'input'],
   ['chat', ['conversation', 'completion'], { chosen: 'Rest.', rejected: 'Run.' }, 'chosen'],
   ['chat', ['conversation', 'completion'], { tools: '[{"name":"dose"}]', system: 'Be brief.' }, 'tools'],
-])('for %s on %j, reports of %j the ignored columns %s', async (task, used, fields, columns) => {
+])('for %s with the columns %j and the row %j, reports the ignored columns %s', async (task, used, fields, columns) => {
   const check = new PlausibilityCheck(task, { used });
   for (let row = 0; row < 2; row++) check.addFields(new Map(Object.entries(fields)));
   expect((await check.notes())[0]?.args['columns']).toBe(columns);

@@ -28,7 +28,7 @@ async function joined(labels: readonly string[], map: Readonly<Record<string, st
 const trainedOn = ({ examples }: TaskDataset): ReadonlySet<number | null> =>
   new Set(examples.train.map(({ label }) => label));
 
-it('takes labels as a spreadsheet writes them', async () => {
+it('accepts TRUE and FALSE, as a spreadsheet writes them', async () => {
   expect(trainedOn(await joined(['TRUE', 'FALSE']))).toEqual(new Set([0, 1]));
 });
 
@@ -42,7 +42,7 @@ it('names the labels of the file and of the study, and how to map them', async (
   expect(trainedOn(await joined(['yes', 'no'], { yes: 'true', no: 'false' }))).toEqual(new Set([0, 1]));
 });
 
-it('lets a hospital with one kind of case take part, with a caution', async () => {
+it('lets a hospital with only one label take part, with a warning', async () => {
   const data = await joined(['true']);
   expect(trainedOn(data)).toEqual(new Set([1]));
   expect(data.notes.map(({ message }) => message).join(' ')).toMatch(
@@ -56,7 +56,7 @@ it('counts the rows that it leaves out', async () => {
   expect(notes.map(({ message }) => message).join(' ')).toMatch(/10 of 40 rows are left out: .*10 without a label/);
 });
 
-it('matches the labels of a registered dataset alike', async () => {
+it('matches the labels of a registered dataset in the same way', async () => {
   const own = { ...(await joined(['true', 'false'])), labels: ['NO', 'TRUE'] };
   const studyHas = ['true', 'false'];
   expect(() => withLabels(own, studyHas)).toThrow('--map');

@@ -94,7 +94,7 @@ describe('loadDataset with a split file', () => {
     expect(data.partitions.get('iid')).toEqual([[0], [1]]);
   });
 
-  it('reads answers for generation, without labels', async () => {
+  it('reads responses for text generation, without labels', async () => {
     const path = file('qa.jsonl', '{"question":"q","answer":"true "}\n{"question":"r","answer":"no"}\n');
     const options = {
       task: 'generation',
@@ -167,7 +167,7 @@ it('keeps all rows of a person in one part, and every label in train', async () 
   expect(new Set(examples.train.map(({ label }) => label)).size).toBe(labels.length);
 });
 
-it('draws the rows that a run of an older version was trained on', async () => {
+it('reproduces the split by row that a run of an older version used', async () => {
   const visits = Array.from({ length: 120 }, (_, row) => `${row % 40},visit ${row},${row % 2}`);
   const textsOf = async (choices: Partial<DatasetOptions>) => {
     const options = {
@@ -185,7 +185,7 @@ it('draws the rows that a run of an older version was trained on', async () => {
   expect(await textsOf({ person: 'patient' })).not.toEqual(drawnByRow);
 });
 
-it('leaves somebody to test on among few people, and says so where all rows are of one', async () => {
+it('keeps a test patient when there are few patients, and refuses rows that are all from one', async () => {
   const options = { task: 'classification', text: 'note', pair: undefined, label: 'ward', split: '80/10/10' } as const;
   const visits = (people: number): string =>
     `patient,note,ward\n${Array.from({ length: 60 }, (_, row) => `P${row % people},visit ${row},${row % 7 < 3}`).join('\n')}\n`;
@@ -196,7 +196,7 @@ it('leaves somebody to test on among few people, and says so where all rows are 
   );
 });
 
-it('takes 1 and 1.0 for one label, and 1.5 for another', async () => {
+it('treats 1 and 1.0 as the same label, and 1.5 as another', async () => {
   const cells = ['1.0', '0', '1', '0.0', '1.5', '1'];
   const { labels } = await load(
     { task: 'classification', text: 'note', pair: undefined, label: 'grade', split: '1/0/0' },
@@ -254,13 +254,13 @@ describe('loadDataset refuses', () => {
     await expect(load({}, table, { train: [0, 2] })).rejects.toMatchObject({ code: 'data-single-class' });
   });
 
-  it('a column of measurements in place of answers', async () => {
+  it('a column of measurements as the label', async () => {
     const rows = Array.from({ length: 60 }, (_, row) => `q${row},f${row},${0.37 * row}\n`);
     const refusal = { code: 'data-invalid', message: expect.stringContaining('different labels in 60 rows') };
     await expect(load({ split: '80/10/10' }, `chq,faq,entails\n${rows.join('')}`)).rejects.toMatchObject(refusal);
   });
 
-  it('a label in test that train does not have, without saying what it is', async () => {
+  it('a test label that is missing from the training set, without quoting it', async () => {
     const loading = load({}, `${table}q5,f5,SECRET\n`, { train: [0, 1], test: [2, 5] });
     await expect(loading).rejects.toMatchObject({ code: 'label-unknown' });
     await expect(loading).rejects.toThrow(/Row 5 .* in the test set/);
@@ -280,7 +280,7 @@ describe('loadDataset refuses', () => {
   });
 });
 
-it('says so where the text is the answer', async () => {
+it('warns if the text equals the label in most rows', async () => {
   const notesOf = async (rows: readonly string[]) =>
     (await load({ task: 'classification', pair: undefined }, ['chq,entails', ...rows].join('\n'))).notes.map(
       ({ message }) => message,
@@ -291,14 +291,14 @@ it('says so where the text is the answer', async () => {
   expect(await notesOf(['a,a', 'b,b', 'e f,a', 'g,b', 'c d,a'])).toEqual([]);
 });
 
-describe('loadDataset of a file that is only tried', () => {
+describe('loadDataset for a test run', () => {
   const rows = Array.from(
     { length: 500 },
     (_, row) => `"Call ${row} at 0171 555 0199, Mr Weber.",${row < 250 ? 'a' : 'b'}`,
   );
   const options = { task: 'classification', text: 'text', pair: undefined, label: 'label', split: '60/40' } as const;
 
-  it('draws so many rows from the whole of it, in their order, and the same ones again', async () => {
+  it('samples mostRows rows from the whole file, reproducibly', async () => {
     const content = ['text,label', ...rows].join('\n');
     const data = await load({ ...options, mostRows: 100 }, content);
     const drawn = Object.values(data.examples).flatMap((part) => part.map(({ row }) => row));
@@ -311,7 +311,7 @@ describe('loadDataset of a file that is only tried', () => {
     expect((await load({ ...options, mostRows: 500 }, content)).notes).toEqual([]);
   });
 
-  it('masks identifiers in texts, and leaves labels', async () => {
+  it('redacts identifiers in texts, and leaves labels unchanged', async () => {
     const data = await load({ ...options, masks: 'words' }, ['text,label', ...rows].join('\n'));
     expect(data.labels).toEqual(['a', 'b']);
     const texts = Object.values(data.examples).flatMap((part) => part.map(({ first }) => first));

@@ -21,7 +21,7 @@ const html = madeOf(
   '<p>|</p>|<sup>|<td>|<tr>|<ol start=-1 type=a>|<ol type=I start=1e9>|<li>|<select>|<option>|<footnote>|<style>|</style>|{|}|p |@media |display:none|<i style="|">|<!--|<![CDATA[|&#x110000;|&|<font face=Symbol>|<text>|</text>|<entry>|<nonXMLBody>|<text representation="B64" compression="constructor">',
 );
 
-it('RTF', () => {
+it('reads arbitrary RTF without losing the text before it', () => {
   fc.assert(
     fc.property(rtf, (body) => {
       expect(textOfRtf(`{\\rtf1 Knee\\par ${body}`).text).toMatch(/^Knee/);
@@ -30,7 +30,7 @@ it('RTF', () => {
   );
 });
 
-it('HTML and CDA', () => {
+it('reads arbitrary HTML and CDA without losing the text before it', () => {
   fc.assert(
     fc.property(html, (body) => {
       expect(textOfHtml(`Knee<br>${body}`).text).toMatch(/^Knee/);

@@ -99,20 +99,20 @@ describe('within FHIR', () => {
 });
 
 describe('a folder', () => {
-  it('of other XML is refused as that', async () => {
+  it('of XML files that are not CDA is refused with that reason', async () => {
     const folder = temporaryFolder();
     for (const name of ['1.xml', '2.xml']) write(folder, name, '<letter><body>Cough</body></letter>');
     await expect(readAll(folder)).rejects.toThrow(/2 XML files that are not HL7 CDA/);
   });
 
-  it('reads markup once: in a text file, but not where a page shows it', async () => {
+  it('strips markup from a text file, but keeps markup that an HTML page has escaped', async () => {
     const folder = temporaryFolder();
     write(folder, 'a.html', '<p>&lt;b&gt;x&lt;/b&gt; &amp;lt;</p>');
     write(folder, 'b.txt', 'Knee<br>Hip');
     expect((await readAll(folder)).records.map(({ fields }) => fields['text'])).toEqual(['<b>x</b> &lt;', 'Knee\nHip']);
   });
 
-  it('counts the letters that lack something, and the files that are none, without naming anybody', async () => {
+  it('counts letters with omitted content and unsupported files, without naming a patient', async () => {
     const folder = temporaryFolder();
     for (const name of ['a.xml', 'b.xml']) write(folder, name, structured('<content revised="delete">40</content>20'));
     for (const name of ['c.doc', 'd.xml', 'Anna.Weber']) write(folder, name, 'x');

@@ -59,7 +59,7 @@ it.each([
   ['Ib&aacute;&ntilde;ez,  &lt;5\n\nO&#39;Neil', "Ibáñez,  <5\n\nO'Neil"],
   ['&lt;p&gt;Knee &amp;amp; hip&lt;/p&gt;', 'Knee & hip'],
   ['CRP <5, a<b, A&E; R&D; <name>', undefined],
-])('takes the cell %j for %j', (cell, text) => {
+])('reads the cell %j as %j', (cell, text) => {
   expect(shownOfMarkup(cell)?.text).toBe(text);
 });
 
@@ -67,12 +67,12 @@ it.each([
   ['iso-8859-2', 'Ból głowy, ślad'],
   ['gb2312', '患者'],
   ['koi8-r', 'Боль'],
-])('reads a page that says it is in %s', async (charset, text) => {
+])('reads a page that declares the encoding %s', async (charset, text) => {
   expect(await read(encode(`<meta charset="${charset}"><p>${text}</p>`, charset), '.html')).toEqual([text]);
 });
 
 it.each(['<', '<!--', '<p', '&#', '<script>', '< ', '<a><!--', '<a b="', '<b>', '</b>', '<td>', '<!a', '<x>'])(
-  'comes to the end of a hundred thousand times %j',
+  'finishes on 100,000 repetitions of %j',
   (piece) => {
     expect(textOfHtml(`Knee ${piece.repeat(100_000)}`).text).toMatch(/^Knee/);
   },

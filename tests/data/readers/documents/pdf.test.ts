@@ -104,7 +104,7 @@ it('puts the answers of a form beside their labels', async () => {
   ]);
 });
 
-it('follows what somebody struck out and wrote on the page', async () => {
+it('applies strike-out and free-text annotations', async () => {
   const annotations =
     '<< /Subtype /StrikeOut /Rect [125 697 136 709] /QuadPoints [125 709 136 709 125 697 136 697] >> ' +
     '<< /Subtype /FreeText /Contents (Halved.) /Rect [100 650 200 662] >>';

@@ -86,16 +86,16 @@ it.each([
   expect(told(textOfRtf(letter(body)))).toEqual(wanted);
 });
 
-it('takes the letters of a cell as they are, and its bytes by their font', () => {
+it('keeps the literal characters of a cell, and decodes escaped bytes by their code page', () => {
   expect(told(textOfRtf(String.raw`{\rtf1\ansicpg1251 é „\'c1“}`))).toEqual(['é „Б“']);
 });
 
-it('takes a Western font at its word, unless the text is all of another script', () => {
+it('decodes by a font’s Western charset, unless the text is entirely in another script', () => {
   const source = String.raw`{\rtf1\ansicpg1251{\fonttbl{\f0\fcharset0 Arial;}}\f0 Gr\'f6\'dfe\par\'c1\'ee\'eb\'fc}`;
   expect(textOfRtf(Buffer.from(source)).text).toBe('Größe\nБоль');
 });
 
-it('reads a cell that breaks off, and refuses such a file, however deep', async () => {
+it('reads a truncated cell, but refuses a truncated file, however deeply nested', async () => {
   expect(told(textOfRtf(String.raw`{\rtf1 Knee {\b swol`))).toEqual(['Knee swol', 'text-cut']);
   await expect(read(String.raw`{\rtf1 a`)).rejects.toThrow(/is damaged/);
   await expect(read(`{\\rtf1${'{'.repeat(1_000_000)}`)).rejects.toThrow(/is damaged/);

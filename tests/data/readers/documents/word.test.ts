@@ -139,7 +139,7 @@ it.each([
   expect(await read(letter(body))).toEqual(wanted);
 });
 
-it('takes from styles what hides, raises and changes the font, also from those that they are based on', async () => {
+it('applies hidden text and fonts from styles, including inherited ones', async () => {
   const style = (id: string, content: string): string =>
     `<w:style w:type="character" w:styleId="${id}">${content}</w:style>`;
   const styles = [
@@ -156,7 +156,7 @@ it('takes from styles what hides, raises and changes the font, also from those t
   ]);
 });
 
-it('numbers lists, and keeps of bullets those that say something', async () => {
+it('numbers lists, and keeps only the bullets that carry meaning', async () => {
   const level = (depth: number, format: string, text: string, font = ''): string =>
     `<w:lvl w:ilvl="${depth}"><w:start w:val="1"/><w:numFmt w:val="${format}"/><w:lvlText w:val="${text}"/><w:rPr><w:rFonts w:ascii="${font}"/></w:rPr></w:lvl>`;
   const numbering =
@@ -171,7 +171,7 @@ it('numbers lists, and keeps of bullets those that say something', async () => {
   ]);
 });
 
-it('puts a footnote below its paragraph, once, and tells of a header', async () => {
+it('puts a footnote below its paragraph, once, and reports an omitted page header', async () => {
   const reference = '<w:r><w:footnoteReference w:id="2"/></w:r>';
   const parts = {
     'word/footnotes.xml': `<w:footnotes><w:footnote w:id="2">${p('<w:r><w:footnoteRef/></w:r>', r(' Quillfeld was on call.'))}</w:footnote></w:footnotes>`,
@@ -183,7 +183,7 @@ it('puts a footnote below its paragraph, once, and tells of a header', async () 
   ]);
 });
 
-describe('a part that a report program has inserted', () => {
+describe('a part embedded by reporting software', () => {
   const withPart = (name: string, content: string | Buffer): Buffer =>
     letter(`${p(r('Radiology'))}<w:altChunk r:id="c"/>${p(r('Signed'))}`, {
       'word/_rels/document.xml.rels': `<Relationships><Relationship Id="c" Type="x/aFChunk" Target="/word/${name}"/></Relationships>`,
@@ -204,7 +204,7 @@ describe('a part that a report program has inserted', () => {
     expect(await read(withPart(name, content))).toEqual(['Radiology\nGröße 3 cm\nSigned']);
   });
 
-  it('is told of where it is damaged, or lies too deep', async () => {
+  it('is left out with a note if it is damaged or nested too deeply', async () => {
     expect(await read(withPart('c.docx', 'PK\u0003\u0004'))).toEqual(['Radiology\nSigned', 'parts-left-out']);
     const deep = [1, 2, 3, 4].reduce((inner) => withPart('c.docx', inner), wordLetter('Deep'));
     expect(await read(deep)).toEqual([expect.not.stringContaining('Deep'), 'parts-left-out']);
