@@ -12,7 +12,7 @@ describe('the data root', () => {
     expect(normalize(dataRoot(environment, platform, '/home/me'))).toBe(normalize(root));
   });
 
-  it('of Windows is the local application data', () => {
+  it('on Windows is the local application data folder', () => {
     expect(dataRoot({ LOCALAPPDATA: 'L' }, 'win32', 'H')).toMatch(/^L[/\\]Cloister$/);
     expect(dataRoot({}, 'win32', 'H')).toMatch(/^H[/\\]AppData[/\\]Local[/\\]Cloister$/);
   });

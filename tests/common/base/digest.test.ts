@@ -41,7 +41,7 @@ describe('canonicalJson', () => {
   });
 
   it.each([Number.NaN, Infinity, undefined, [undefined], new Map(), new Date(0), new Uint8Array(1), () => 1])(
-    'refuses what JSON cannot say: %s',
+    'refuses what JSON cannot represent: %s',
     (value) => {
       expect(() => canonicalJson(value)).toThrow(TypeError);
     },

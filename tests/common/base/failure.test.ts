@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { asFailure, Failure, isAbort, libraryRemedy } from '../../../src-enclave/common/base/failure.ts';
 
-describe('what an abort throws', () => {
+describe('isAbort', () => {
   const reason = new Failure('cancelled', 'Stopped.');
   const aborted = AbortSignal.abort(reason);
 
@@ -9,18 +9,18 @@ describe('what an abort throws', () => {
     ['the reason itself', reason],
     ['another cancellation', new Failure('cancelled', 'Stopped on request.')],
     ['what a waiting call throws', new DOMException('The operation was aborted', 'AbortError')],
-  ])('counts %s', (_, thrown) => {
+  ])('is true for %s', (_, thrown) => {
     expect(isAbort(thrown, aborted)).toBe(true);
   });
 
-  it('leaves other failures, and everything before the abort, what they are', () => {
+  it('is false for other failures, and for any error before the abort', () => {
     expect(isAbort(new Failure('disk-full', 'The disk is full.'), aborted)).toBe(false);
     expect(isAbort(new TypeError('a bug'), aborted)).toBe(false);
     expect(isAbort(reason, new AbortController().signal)).toBe(false);
   });
 });
 
-it('a library that does not load gets a sentence, on Windows with the Visual C++ runtime', () => {
+it('explains a library that fails to load, and names the Visual C++ runtime on Windows', () => {
   const error = Object.assign(new Error('The specified module could not be found.'), { code: 'ERR_DLOPEN_FAILED' });
   expect(asFailure(error, 'opening')).toMatchObject({
     code: 'library-missing',

@@ -30,7 +30,7 @@ async function kill(child: ChildProcess): Promise<void> {
 }
 
 describe('the lock of a folder', () => {
-  it('lets one in at a time, and leaves nothing behind', async () => {
+  it('admits one holder at a time, and leaves no file behind', async () => {
     const folder = temporaryFolder();
     const first = await takeFolder(folder, 'In use.');
     await expect(takeFolder(folder, 'In use.')).rejects.toMatchObject({
@@ -46,7 +46,7 @@ describe('the lock of a folder', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('waits for the one that is just leaving', async () => {
+  it('waits for a holder that is about to release it', async () => {
     const folder = temporaryFolder();
     const first = await takeFolder(folder, 'In use.');
     const second = takeFolder(folder, 'In use.', 60_000);
@@ -75,7 +75,7 @@ describe('the lock of a folder', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('lets exactly one of many that come at once in', async () => {
+  it('admits exactly one of many concurrent callers', async () => {
     const folder = temporaryFolder();
     const answers = await Promise.all(Array.from({ length: 6 }, () => claimant(folder).answer));
     expect(answers.filter((answer) => answer === 'taken')).toHaveLength(1);
@@ -109,7 +109,7 @@ describe('the lock of a folder', () => {
     ['a live earlier release, after a jump of the clock', { bootId: undefined, bootedAtSeconds: 0 }, true],
     ['a live process without a start time', { bootId: undefined, started: null }, true],
     ['an earlier boot without a start time', { bootId: undefined, started: null, bootedAtSeconds: 0 }, false],
-  ])('judges the claim of %s', async (_, changes, isHeld) => {
+  ])('decides whether it is held from the lock file of %s', async (_, changes, isHeld) => {
     const folder = temporaryFolder();
     writeFileSync(join(folder, '.in-use-1-a'), JSON.stringify({ ...(await ownIdentity()), ...changes, isHeld: true }));
     expect(await isFolderTaken(folder)).toBe(isHeld);
@@ -120,7 +120,7 @@ describe('the lock of a folder', () => {
     expect(readdirSync(folder)).toEqual(isHeld ? ['.in-use-1-a'] : []);
   });
 
-  it('that cannot be read is taken for held', async () => {
+  it('counts as held if its lock file cannot be parsed', async () => {
     const folder = temporaryFolder();
     writeFileSync(join(folder, '.in-use-1-a'), '{');
     await expect(takeFolder(folder, 'In use.')).rejects.toMatchObject({ code: 'data-folder-in-use' });

@@ -12,7 +12,7 @@ function halfValue(half: number): number {
 }
 
 describe('half-precision floats', () => {
-  it('widen to the value that their bits define, all 65,536', () => {
+  it('widen to the value that their bits define, for all 65,536 patterns', () => {
     const all = Uint16Array.from({ length: 65_536 }, (_, half) => half);
     const widened = new Float32Array(all.length);
     widenFloat16(all, new Uint32Array(widened.buffer));

@@ -30,7 +30,7 @@ describe('openJournal', () => {
     }
   });
 
-  it('gives bytes that typed arrays can be laid over', async () => {
+  it('returns bytes whose buffer can back a typed array', async () => {
     const journal = await openJournal(folder, 'steps');
     const values = Float64Array.of(Math.PI, -0, Number.MIN_VALUE);
     await journal.write([new Uint8Array(values.buffer)]);

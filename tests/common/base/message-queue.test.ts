@@ -3,8 +3,8 @@ import { Arrivals } from '../../../src-enclave/common/base/message-queue.ts';
 
 const numbered = (number: number) => ({ number });
 
-describe('arrivals', () => {
-  it('are taken in order, at once or when they come', async () => {
+describe('Arrivals', () => {
+  it('delivers messages in order, whether they are queued or arrive later', async () => {
     const arrivals = new Arrivals<{ number: number }>();
     arrivals.push(numbered(1));
     arrivals.push(numbered(2));
@@ -15,7 +15,7 @@ describe('arrivals', () => {
     expect(await later).toEqual(numbered(3));
   });
 
-  it('can all be taken after the end, which then says why, with its first reason', async () => {
+  it('delivers queued messages after the end, then rejects with the first reason', async () => {
     const arrivals = new Arrivals<object>();
     arrivals.push(numbered(1));
     const why = new Error('closed');
@@ -25,7 +25,7 @@ describe('arrivals', () => {
     await expect(arrivals.next()).rejects.toBe(why);
   });
 
-  it('stop being waited for at an abort, and leave nothing behind on the signal', async () => {
+  it('stops waiting on an abort, without losing the next message', async () => {
     const arrivals = new Arrivals<object>();
     const reason = new Error('stopped');
     await expect(arrivals.next(AbortSignal.abort(reason))).rejects.toBe(reason);
@@ -37,7 +37,7 @@ describe('arrivals', () => {
     expect(await arrivals.next()).toEqual(numbered(1));
   });
 
-  it('have one receiver at a time', async () => {
+  it('allows one receiver at a time', async () => {
     const arrivals = new Arrivals<object>();
     const first = arrivals.next();
     await expect(arrivals.next()).rejects.toThrow(TypeError);

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { makeNewFolder } from '../../../src-enclave/common/base/new-folder.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-it('makes a folder and those it is in, once', async () => {
+it('creates a folder with its parents, and refuses one that exists', async () => {
   const folder = join(temporaryFolder(), 'books/study');
   await makeNewFolder(folder);
   expect(existsSync(folder)).toBe(true);

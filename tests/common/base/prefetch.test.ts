@@ -14,7 +14,7 @@ async function* counting(log: string[], failsAt: number): AsyncGenerator<number,
   }
 }
 
-it('makes one item ahead, and closes its source when it is left', async () => {
+it('prefetches one item, and closes its source when the loop exits early', async () => {
   const log: string[] = [];
   for await (const item of prefetchOne(counting(log, 9))) {
     await turn();

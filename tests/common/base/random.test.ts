@@ -27,7 +27,7 @@ describe('createRandom', () => {
     ]);
   });
 
-  it('gives other streams for other seeds and labels, and tells a number from its text', () => {
+  it('gives different streams for different seeds and labels, and tells a number from its string', () => {
     const streams = [[1], [2], [1, 'a'], [1, 'b'], [1, 1], [1, '1'], [1, 'a', 'b'], [1, 'ab']].map(
       ([seed, ...labels]) => JSON.stringify(createRandom(Number(seed), ...labels).state()),
     );

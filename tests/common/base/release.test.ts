@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { sha256Hex } from '../../../src-enclave/common/base/digest.ts';
 import { ownRelease, releaseDigestOf } from '../../../src-enclave/common/base/release.ts';
 
-it('digests names and contents of the files, and not what a file manager leaves', () => {
+it('hashes the names and contents of the files, and ignores .DS_Store', () => {
   const root = mkdtempSync(join(tmpdir(), 'cloister-release-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const paths = ['assets/a', 'package.json', 'src-enclave/common/base/b.ts'];
@@ -17,6 +17,6 @@ it('digests names and contents of the files, and not what a file manager leaves'
   expect(releaseDigestOf(root)).not.toBe(digest);
 });
 
-it('takes its own digest of the folder that it runs from', () => {
+it('computes its own digest from the folder that it runs from', () => {
   expect(ownRelease().digest).toBe(releaseDigestOf(join(import.meta.dirname, '../../..')));
 });

@@ -30,7 +30,7 @@ it.each([0, 1, 2 ** 22, 2 ** 25 + 1])('encrypts a new kind of file of %i bytes, 
   expect((await readStored(at('new-feature'))).equals(content)).toBe(true);
 });
 
-it('tells locked stored data from other stored data, and opens with the right one', async () => {
+it('refuses to read a file without its root key or with another, and reads it with the right one', async () => {
   const { at, root, release } = sealedFolder();
   await writeFileAtomically(at('secret'), 'fever');
   release();

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createSerialQueue } from '../../../src-enclave/common/base/serial-queue.ts';
 
-describe('work in turn', () => {
-  it('begins a piece when the one before has ended, in the order given', async () => {
+describe('createSerialQueue', () => {
+  it('starts each task when the previous one has ended, in order', async () => {
     const inTurn = createSerialQueue();
     const seen: string[] = [];
     const piece = async (name: string): Promise<string> =>
@@ -16,7 +16,7 @@ describe('work in turn', () => {
     expect(seen).toEqual(['a begins', 'a ends', 'b begins', 'b ends', 'c begins', 'c ends']);
   });
 
-  it('goes on behind a piece that fails, and tells its giver alone', async () => {
+  it('continues after a task fails, and rejects only that task’s promise', async () => {
     const inTurn = createSerialQueue();
     const failing = inTurn(async () => await Promise.reject(new RangeError('no')));
     const next = inTurn(async () => await Promise.resolve('yes'));

@@ -24,7 +24,7 @@ const said = (test: Metrics, language: 'en' | 'de' = 'en'): readonly string[] =>
   findingLines(findingOf({ test }), language);
 
 describe('the verdict on a rare finding', () => {
-  it('is cases found and false alarms, also where accuracy is hardly above the commonest label', () => {
+  it('states true and false positives, even if accuracy is barely above the majority baseline', () => {
     expect(said(cases(35, 25, 25, 115, { auroc: 0.8 }))).toEqual([
       'The model found 35 of 60 cases of “yes”, with 25 false positives among 140 negative rows.',
       'On similar data, expect a sensitivity of 45–70% and a positive predictive value of 45–70% (95% confidence intervals).',
@@ -34,7 +34,7 @@ describe('the verdict on a rare finding', () => {
     );
   });
 
-  it('calls a model that gives one label to all so, however few the rows', () => {
+  it('says that a model predicts one label for all rows, however few they are', () => {
     const test = cases(0, 3, 0, 27);
     expect(said(test)[0]).toBe(
       'The model predicts “no” for all 30 test rows. The model found 0 of 3 cases of “yes”, with no false positives among 27 negative rows.',
@@ -51,7 +51,7 @@ describe('the verdict on a rare finding', () => {
     ).toBe('The model predicts “yes” for all 100 test rows.');
   });
 
-  it('goes by the cases, not the rows, for whether there are enough', () => {
+  it('judges the sample size by the positive cases, not by the rows', () => {
     const [headline, detail] = said(cases(9, 3, 2, 986));
     expect(headline).toMatch(/There are too few positive cases for a reliable result\.$/);
     expect(detail).toContain('sensitivity of 46–92%');
@@ -60,11 +60,11 @@ describe('the verdict on a rare finding', () => {
     );
   });
 
-  it('is no success where the alarms fall as by chance', () => {
+  it('says so if the predictions are not clearly better than chance', () => {
     expect(said(cases(6, 24, 50, 220))[1]).toMatch(/^This result is not clearly better than chance\./);
   });
 
-  it('tells what joining brought by F1', () => {
+  it('compares federated with local-only training by F1', () => {
     const paired = { measure: 'f1', score: 0.4, difference: 0.35, low: 0.2, high: 0.5 } as const;
     const localOnly = cases(10, 20, 10, 260, { besideShared: { onlyThis: 2, onlyShared: 17, paired } });
     const finding = findingOf({ federated: cases(24, 6, 10, 260), localOnly });
@@ -74,7 +74,7 @@ describe('the verdict on a rare finding', () => {
   });
 });
 
-describe('behind a verdict', () => {
+describe('the details after a verdict', () => {
   const beside = (difference: number, low: number, high: number): Partial<Metrics> => ({
     baseline: { accuracy: 0.9, macroF1: 0.8, auroc: 0.9, paired: { measure: 'f1', score: 0.6, difference, low, high } },
   });
@@ -89,7 +89,7 @@ describe('behind a verdict', () => {
     [beside(-0.2, -0.3, -0.1), 'The word-count baseline (TF-IDF) beats the model'],
     [{ folds: 5 }, 'Results are from 5-fold cross-validation'],
     [{ unread: 0.3 }, '30.0% of the text was truncated, so the model did not read it.'],
-  ])('stands %j', (more, start) => {
+  ])('describe the metrics %j', (more, start) => {
     expect(said(cases(24, 6, 10, 260, more))[2]?.slice(0, start.length)).toBe(start);
   });
 
@@ -134,7 +134,7 @@ describe('behind a verdict', () => {
     expect(said(test).at(-1)).toMatch(/baseline \(TF-IDF\) has micro-F1 0\.0%, .* not a useful comparison\.$/);
   });
 
-  it('what was cut is the first suspect of a poor model, in place of more rows', () => {
+  it('truncation is named as the likely cause of a poor model, instead of too few rows', () => {
     const writer = {
       examples: 80,
       loss: 2,
@@ -149,10 +149,10 @@ describe('behind a verdict', () => {
   });
 });
 
-describe('in large type', () => {
+describe('the headline figures', () => {
   const large = (metrics: Metrics): unknown => largeFigures(metrics, 'en')?.map(({ label, figure }) => [label, figure]);
 
-  it('accuracy stands only where the commonest label would not give it', () => {
+  it('show accuracy only if predicting the most common label would not reach it', () => {
     expect(large(cases(90, 10, 10, 90))).toBeUndefined();
     expect(large(cases(0, 3, 0, 27))).toEqual([
       ['True positives', '0'],

@@ -48,7 +48,7 @@ it.each([
   [['Mayo', 'x'.repeat(121)], 'badName'],
 ])('refuses %j as %s', (given, code) => expect(nameProblem(given)).toMatchObject({ code, at: 1 }));
 
-it('covers the names by the hash, and refuses terms whose names mislead', () => {
+it('includes the names in the terms’ hash, and refuses misleading names', () => {
   expect(sampleTerms()).not.toHaveProperty('names');
   expect(termsHash(sampleTerms({ names }))).not.toBe(termsHash(sampleTerms()));
   for (const wrong of [{ ash: 'Birch' }, { ash: 'birch', birch: 'Ash' }, { elm: 'Elm' }, { ash: 'A\u202Eb' }])

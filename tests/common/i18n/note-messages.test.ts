@@ -6,12 +6,12 @@ import { renderNote } from '../../../src-enclave/common/i18n/note-messages.ts';
 import { resultLanguages } from '../../../src-enclave/common/i18n/result-numbers.ts';
 
 describe.each(resultLanguages)('in %s', (language) => {
-  it.each(sourceNoteCodes)('has words for %s', (code) => {
+  it.each(sourceNoteCodes)('has a text for %s', (code) => {
     expect(renderNote({ code, args: { count: 2 } }, language)).toMatch(/[a-zß]{3}.*[.?…]$/u);
   });
 });
 
-it('counts in the way of the language, for one and for several', () => {
+it('uses the language’s plural forms and number format', () => {
   const told = (count: number, language: 'en' | 'de'): string | null =>
     renderNote({ code: 'short-rows', args: { count } }, language);
   expect(told(1, 'de')).toBe('1 Zeile hat zu wenige Zellen. Die fehlenden Zellen gelten als leer.');
@@ -19,12 +19,12 @@ it('counts in the way of the language, for one and for several', () => {
   expect(told(12_000, 'en')).toBe('12,000 rows have too few cells. The missing cells are treated as empty.');
 });
 
-it('names kinds of data, and leaves a line its number', () => {
+it('translates kinds of source, and writes line numbers without separators', () => {
   const kinds = { code: 'several-kinds', args: { kinds: 'omop, text-folder' } };
   expect(renderNote(kinds, 'de')).toContain('OMOP-Tabellen und Ordner mit Dokumenten');
   expect(renderNote({ code: 'title-rows', args: { line: 1204 } }, 'en')).toContain('line 1204.');
 });
 
-it('has none for the code of a newer version', () => {
+it('has no text for an unknown code from a newer version', () => {
   expect(renderNote({ code: 'made-up', args: {} }, 'de')).toBeNull();
 });

@@ -7,12 +7,12 @@ const space = '\u00a0';
 const moment = Date.UTC(2026, 0, 14, 14, 30, 3);
 
 describe('English', () => {
-  test('percentages have one digit', () => {
+  test('percentages have one decimal place', () => {
     expect(en.percent(0.713)).toBe('71.3%');
     expect(en.percent(0.8, 0)).toBe('80%');
   });
 
-  test('counts are grouped', () => expect(en.count(18_149)).toBe('18,149'));
+  test('counts have thousands separators', () => expect(en.count(18_149)).toBe('18,149'));
 
   test.each([
     [0, '0 bytes'],
@@ -24,9 +24,9 @@ describe('English', () => {
     [20_600_000_000, '20.6 GB'],
   ])('%i bytes are %s', (size, text) => expect(en.bytes(size)).toBe(text));
 
-  test('every byte on request', () => expect(en.fullBytes(13_400_123)).toBe('13,400,123 bytes'));
+  test('fullBytes writes the exact number of bytes', () => expect(en.fullBytes(13_400_123)).toBe('13,400,123 bytes'));
 
-  test('points carry their sign', () => {
+  test('percentage points have a sign', () => {
     expect(en.points(6.2)).toBe('+6.2');
     expect(en.points(-4.1)).toBe('\u22124.1');
     expect(en.points(0)).toBe('0.0');
@@ -41,7 +41,7 @@ describe('English', () => {
     [120 * 60_000, `2${space}h`],
     [50 * 3_600_000, `2${space}d 2${space}h`],
     [-5, `0${space}s`],
-  ])('%i ms last %s', (ms, text) => expect(en.duration(ms)).toBe(text));
+  ])('%i ms are written as %s', (ms, text) => expect(en.duration(ms)).toBe(text));
 
   test.each([
     [4250, `4.3${space}s`],
@@ -50,7 +50,7 @@ describe('English', () => {
     [6_720_000, `1${space}h 52${space}min`],
   ])('%i ms are, more precisely, %s', (ms, text) => expect(en.preciseDuration(ms)).toBe(text));
 
-  test('times have 24 hours', () => {
+  test('times use the 24-hour clock', () => {
     expect(en.time(moment)).toBe('14:30:03');
     expect(en.time(moment, false)).toBe('14:30');
     expect(en.time(Date.UTC(2026, 0, 14, 0, 5, 0), false)).toBe('00:05');
@@ -63,12 +63,12 @@ describe('English', () => {
     expect(en.longDateOf(moment)).toBe('14 January 2026');
   });
 
-  test('a hash shows eight digits and the last four', () => {
+  test('a hash shows its first eight and last four digits', () => {
     expect(en.hash('b41c77e0aaaabbbbccccdddd00000d92')).toBe('b41c 77e0 … 0d92');
     expect(en.hash('b41c')).toBe('b41c');
   });
 
-  test('epsilon has two digits', () => {
+  test('epsilon has one decimal place, and none if it is large', () => {
     expect(en.epsilon(3.142)).toBe('3.1');
     expect(en.epsilon(0.4)).toBe('0.4');
     expect(en.epsilon(12.4)).toBe('12');
@@ -83,7 +83,7 @@ describe('English', () => {
 });
 
 describe('German', () => {
-  test('writes its own marks', () => {
+  test('uses German separators and date formats', () => {
     expect(de.percent(0.713)).toBe(`71,3${space}%`);
     expect(de.count(18_149)).toBe('18.149');
     expect(de.bytes(13_400_000)).toBe('13,4 MB');
@@ -113,6 +113,6 @@ describe('withLocalTimes', () => {
   );
 });
 
-test('what is no number is a dash', () => {
+test('writes a dash for a value that is not a number', () => {
   expect([de.percent(Number.NaN), de.bytes(Number.NaN), de.duration(Number.NaN)]).toEqual(['–', '–', '–']);
 });

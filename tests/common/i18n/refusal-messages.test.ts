@@ -3,7 +3,7 @@ import { refusalCodeSchema } from '../../../src-enclave/common/wire/federation-m
 import { sayRefusal } from '../../../src-enclave/common/i18n/refusal-messages.ts';
 import { refusalReason } from '../../../src-enclave/common/i18n/server-messages.ts';
 
-it('says why something was refused in the language of the window, whatever the server wrote', () => {
+it('explains a refusal in the app’s language, whatever text the server sent', () => {
   for (const code of refusalCodeSchema.options) {
     const refusal = { code, round: 2, reason: refusalReason(code, 2) };
     expect(sayRefusal(refusal, 'en')).toBe(refusal.reason);
@@ -11,6 +11,6 @@ it('says why something was refused in the language of the window, whatever the s
   }
 });
 
-it('repeats a newer server where its code is unknown', () => {
+it('shows a newer server’s own text if its code is unknown', () => {
   expect(sayRefusal({ code: 'constructor', round: 2, reason: 'Too warm.' }, 'de')).toBe('Too warm.');
 });

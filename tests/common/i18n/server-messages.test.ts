@@ -9,6 +9,6 @@ it.each([
   ownLatenessSentence({ missed: 2, state: 'slow', tookMs: 90_000, limitMs: 60_000 }),
   sentence('members.waiting', { hospitals: ['ash', 'birch'] }),
   sentence('counts.waits.results', { names: ['ash'] }),
-])('a server has the sections for message %#', (said) => {
+])('the server’s part of the catalogue renders message %# like the full catalogue', (said) => {
   expect(renderOnServer(said)).toBe(renderMessage(said));
 });

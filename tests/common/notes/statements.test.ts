@@ -23,7 +23,7 @@ it('points into the original text', () => {
   expect(quoted).toEqual(['1. No sign of\r\n    stroke.', 'Fall: N', 'Home']);
 });
 
-it('loses no finding, wherever it stands', () => {
+it('loses no finding, wherever it is in the note', () => {
   for (const [at, note] of notes.entries()) {
     const whole = note.slice(0, at % (note.length + 1)) + 'Qqq' + note.slice(at % (note.length + 1));
     expect({ whole, read: read(whole).join() }).toEqual({ whole, read: expect.stringContaining('Qqq') });
@@ -57,7 +57,7 @@ print(json.dumps({
     "cues": [sorted(one) for one in vars(reader).values() if isinstance(one, set)],
 }))`;
 
-it.runIf(spawnSync('python3', ['--version']).status === 0)('has a Python translation that reads alike', () => {
+it.runIf(spawnSync('python3', ['--version']).status === 0)('has a Python port that gives the same result', () => {
   const options = { cwd: assetPath('export'), input: JSON.stringify(notes), maxBuffer: 2 ** 28 };
   const found = JSON.parse(execFileSync('python3', ['-B', '-X', 'utf8', '-c', program], options).toString());
   const sets = [cues.abbreviations, cues.openEndings, cues.openBeginnings, cues.headingWords, cues.denials];

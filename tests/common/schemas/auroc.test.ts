@@ -25,7 +25,7 @@ it('includes the error of grouped scores', () => {
   expect(sayAuroc({ ...pooled, finding }, 'de')).toBe('0,776 (0,65–0,91)');
 });
 
-it('reaches sensitivity × specificity if grouping has lowered the AUROC below that, and a note says so', () => {
+it('extends to sensitivity × specificity if grouping has lowered the AUROC below that, and a note says so', () => {
   const perfect = caseFigures({ label: 'yes', cases: 15, others: 21, found: 15, falseAlarms: 0 });
   const pooled = { examples: 36, auroc: 0.543, aurocInterval: { low: 0.353, high: 0.733 }, aurocError: 0.278 };
   expect(sayAuroc({ ...pooled, finding: perfect }, 'en')).toBe('0.543 (0.20–1.00)');

@@ -15,8 +15,8 @@ const rounded = ({ low, high }: { readonly low: number; readonly high: number })
   Number(high.toFixed(4)),
 ];
 
-describe('the interval of a share', () => {
-  it('is that of Wilson, which does not shrink to nothing where all rows were right', () => {
+describe('the confidence interval of a proportion', () => {
+  it('is Wilson’s, which keeps a width when all rows are correct', () => {
     // Newcombe, Statistics in Medicine 17 (1998), 857-872, table I: 81/263, 15/148, 0/20, 1/29.
     expect(rounded(intervalOf({ share: 81 / 263, examples: 263 }))).toEqual([0.2553, 0.3662]);
     expect(rounded(intervalOf({ share: 15 / 148, examples: 148 }))).toEqual([0.0624, 0.1605]);
@@ -26,7 +26,7 @@ describe('the interval of a share', () => {
     expect(intervalOf({ share: 0, examples: 0 })).toEqual({ low: 0, high: 1 });
   });
 
-  it('is the exact one of Clopper and Pearson where a sign test decides', () => {
+  it('is the exact Clopper-Pearson interval for a sign test', () => {
     // The same table, method 5.
     expect(rounded(exactIntervalOf(81, 263))).toEqual([0.2527, 0.3676]);
     expect(rounded(exactIntervalOf(15, 148))).toEqual([0.0578, 0.1617]);
@@ -35,14 +35,14 @@ describe('the interval of a share', () => {
   });
 });
 
-describe('the interval of a difference', () => {
-  it('is that of Newcombe for two sets of rows', () => {
+describe('the confidence interval of a difference', () => {
+  it('is Newcombe’s for two independent sets of rows', () => {
     // The same journal, 873-890, table II, method 10: 56/70 - 48/80.
     const difference = differenceOf({ share: 56 / 70, examples: 70 }, { share: 48 / 80, examples: 80 });
     expect(rounded(difference)).toEqual([0.0524, 0.3339]);
   });
 
-  it('leaves out 0 on the same rows only where the exact sign test does', () => {
+  it('excludes 0 for paired rows only if the exact sign test is significant', () => {
     fc.assert(
       fc.property(fc.nat(30), fc.nat(30), fc.nat(300), fc.nat(300), (onlyFirst, onlySecond, both, neither) => {
         const examples = onlyFirst + onlySecond + both + neither;
@@ -65,7 +65,7 @@ describe('the interval of a difference', () => {
     );
   });
 
-  it('is sure of nothing where no row tells two models apart', () => {
+  it('stays wide if two models agree on every one of a few rows', () => {
     const { difference, low, high } = pairedDifference({ onlyFirst: 0, onlySecond: 0, examples: 6 }, 1);
     expect(difference).toBe(0);
     expect(low).toBeLessThan(-0.2);

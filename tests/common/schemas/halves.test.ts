@@ -10,8 +10,8 @@ function inHalves(values: readonly number[]): number[] {
   return [...(tensors?.get('w')?.values ?? [])];
 }
 
-describe('values in halves', () => {
-  it('keep eleven digits, however small or large their tensor is', () => {
+describe('values in half precision', () => {
+  it('keep eleven bits of precision, whatever the scale of their tensor', () => {
     const anyTensor = fc.tuple(
       fc.integer({ min: -100, max: 100 }),
       fc.array(fc.double({ min: -1, max: 1, noNaN: true }), { minLength: 1, maxLength: 20 }),
@@ -29,7 +29,7 @@ describe('values in halves', () => {
     );
   });
 
-  it('are half as long, and the same when they are sent again', () => {
+  it('take half the bytes, and do not change when encoded again', () => {
     const values = Array.from({ length: 1000 }, (_, index) => Math.sin(index) / 1000);
     const frame = (half: boolean): number =>
       encodeTensorFrame(null, new Map([['w', { shape: [1000], values: Float32Array.from(values) }]]), half).length;
@@ -38,7 +38,7 @@ describe('values in halves', () => {
     expect(inHalves(once)).toEqual(once);
   });
 
-  it('stay what they are where they are nothing, or no number', () => {
+  it('preserve zeros and NaN', () => {
     expect(inHalves([0, 0])).toEqual([0, 0]);
     expect(inHalves([Number.NaN, 1])).toEqual([Number.NaN, 1]);
   });

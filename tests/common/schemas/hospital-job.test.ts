@@ -16,7 +16,7 @@ const said = {
   mostRows: 100,
 } as const;
 
-it('a hospital is told all that was said of a file, masks first of all', () => {
+it('passes every option about the data file on to a hospital, including redaction', () => {
   const choices = trainSchema.parse({ ...said, task: 'classification' });
   const options = resolveRunOptions('train', choices, { cores: 1, storeRoot: '/models', given: [] });
   const nothing = { sheet: null, hiddenRows: null, pair: null, answer: null, labelTable: null, join: null };

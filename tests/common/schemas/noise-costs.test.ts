@@ -14,7 +14,7 @@ import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 
 const run: NoisyRun = { epsilon: 3, task: 'pair', labels: 2, adapter: 'head', noise: 'once', hospitals: 4 };
 
-it('is what was measured at its size, and grows with fewer people, more noise and noise of each hospital', () => {
+it('gives the measured cost of DP at the measured size, and more for fewer patients, a smaller ε or per-hospital noise', () => {
   expect(noiseCost(run, 800)).toBe(18);
   for (const [worse, people] of [
     [run, 300],
@@ -26,12 +26,12 @@ it('is what was measured at its size, and grows with fewer people, more noise an
   expect(noiseCost(run, 1)).toBe(44);
 });
 
-it('is not made up for what was not measured', () => {
+it('gives no cost for an adapter or task that was not measured', () => {
   expect(noiseCost({ ...run, adapter: 'lora' }, 800)).toBeNull();
   expect(noiseCost({ ...run, task: 'generation' }, 800)).toBeNull();
 });
 
-it('says when the people are too few', () => {
+it('says when there are too few patients', () => {
   expect(minPeopleNeeded(run)).toBe(280);
   expect(sizeSentence(run, 279)?.code).toBe('noise.tooFew');
   expect(sizeSentence(run, 280)).toBeNull();

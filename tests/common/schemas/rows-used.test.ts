@@ -13,7 +13,7 @@ it.each<[Linear, number, readonly boolean[]]>([
   [linear, 1, [false]],
   [{ ...linear, isFinal: true }, 1, [true]],
   [undefined, 2, [false, false]],
-])('knows from the terms which round is the linear stage alone: %j in %i rounds', (stage, rounds, expected) => {
+])('derives from the terms which round has only the linear stage: %j in %i rounds', (stage, rounds, expected) => {
   const terms = { ...sampleTerms(), rounds, steps: { ...steps, linear: stage } };
   expect(expected.map((_, index) => isLinearRound(terms, index + 1))).toEqual(expected);
 });

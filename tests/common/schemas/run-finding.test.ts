@@ -20,7 +20,7 @@ const metrics = (accuracy: number, commonest?: number, examples = 600) => ({
 });
 
 describe('guessing', () => {
-  it('is no more than the commonest answer gives, by more than chance', () => {
+  it('means an accuracy that is not significantly above the majority baseline', () => {
     // 1.96 · sqrt(0.25 / 600) = 0.04
     expect([0.3, 0.5, 0.539, 0.541, 0.9].map((accuracy) => isGuessing(metrics(accuracy, 0.5)))).toEqual([
       true,
@@ -31,18 +31,18 @@ describe('guessing', () => {
     ]);
   });
 
-  it('is right on 90 % where 9 of 10 rows have one answer', () => {
+  it('includes 90 % accuracy if 9 of 10 rows have the same label', () => {
     expect(isGuessing(metrics(0.9, 0.9))).toBe(true);
     expect(isGuessing(metrics(0.95, 0.9))).toBe(false);
   });
 
-  it('is not claimed where the commonest answer is not known', () => {
+  it('is not claimed if the majority baseline is unknown', () => {
     expect(isGuessing(metrics(0.5))).toBe(false);
     expect(isGuessing({ examples: 40 })).toBe(false);
     expect(isGuessing(null)).toBe(false);
   });
 
-  it('is said before any gain, and only of enough rows', () => {
+  it('takes precedence over a gain, and needs enough test rows', () => {
     const [together, alone] = [metrics(0.52, 0.5), metrics(0.4, 0.5)];
     expect(findingOf({ federated: together, localOnly: alone })).toMatchObject({
       kind: 'guessing',
@@ -52,7 +52,7 @@ describe('guessing', () => {
     expect(findingOf({ test: metrics(0.6, 0.5, 20) }).kind).toBe('few');
   });
 
-  it('is not learning nothing where a rare answer is likelier where it belongs', () => {
+  it('is not reported as learning nothing if the AUROC of a rare label is above chance', () => {
     // 18 of 300 rows have it: the area would be known to about 0.11 on either side.
     const rare = (auroc: number) => ({ ...metrics(0.933, 0.94, 300), auroc });
     const [ranking, chance] = [0.862, 0.6].map((auroc) => findingOf({ test: rare(auroc) }));
@@ -64,7 +64,7 @@ describe('guessing', () => {
     expect(ranking && sayFinding(ranking, 'en')?.detail).toContain('in 86.2% of pairs (AUROC)');
   });
 
-  it('is not known to be that where a few rows more were right than the commonest answer gives', () => {
+  it('is reported as unclear if the model is a few rows above the majority baseline', () => {
     const [more, same] = [33, 30].map((right) => findingOf({ test: metrics(right / 50, 0.6, 50) }));
     expect([more, same].map((found) => found && hasLearnedNothing(found))).toEqual([false, true]);
     expect(more && sayFinding(more, 'en')?.sentence).toBe(
@@ -76,7 +76,7 @@ describe('guessing', () => {
     expect(same && sayFinding(same, 'en')?.sentence).toMatch(/^The model did not learn: 30 of 50/u);
   });
 
-  it('is for a model that writes what it wrote before training, and joining may make that worse too', () => {
+  it('means an unchanged perplexity for a generative model, which federated training may also make worse', () => {
     const written = (perplexity: number, untrained?: number) => ({
       examples: 60,
       loss: 2,
@@ -104,7 +104,7 @@ describe('guessing', () => {
     });
   });
 
-  it('says what a perplexity was before training, on as many rows as that is known of', () => {
+  it('states the perplexity before training, and whether it was measured on a subset', () => {
     const said = (trained: number, language: 'en' | 'de') =>
       sayFinding(
         findingOf({
@@ -122,7 +122,7 @@ describe('guessing', () => {
     expect(said(9.5, 'de')?.detail).toMatch(/vor dem Training 1\.542 und ist danach 9,50\./u);
   });
 
-  it('says where the shared model alone was trained with noise', () => {
+  it('says if only the federated model was trained with differential privacy', () => {
     const hiding = { epsilon: 8, isByPerson: true, rightGuesses: 0.7 };
     const [plain, hidden] = [null, hiding].map((noise) =>
       sayFinding(findingOf({ federated: metrics(0.7), localOnly: metrics(0.9), hiding: noise }), 'en'),
@@ -136,7 +136,7 @@ describe('guessing', () => {
     expect(vain?.detail).toMatch(/^Differential privacy reduces accuracy, which may explain this result\. Check that/u);
   });
 
-  it('does not say that rows which somebody chose are new to the model', () => {
+  it('does not claim that rows chosen by the user were unseen in training', () => {
     const said = (test: Metrics) => sayFinding(findingOf({ test }), 'en', 'each', 'chosen');
     for (const found of [said(metrics(0.9)), said({ examples: 60, loss: 2, perplexity: 9 })]) {
       expect(found?.sentence).not.toContain('not used in training');
@@ -144,7 +144,7 @@ describe('guessing', () => {
     }
   });
 
-  it('is not claimed of a few written answers, nor that joining made them worse', () => {
+  it('claims neither learning nor a worse federated model from a few generated responses', () => {
     const [few, one] = [4, 1].map((examples) =>
       findingOf({ federated: { examples, loss: 2, perplexity: 9 }, localOnly: { examples, loss: 2, perplexity: 8 } }),
     );
@@ -160,7 +160,7 @@ describe('guessing', () => {
     expect(one && sayFinding(one, 'de')?.detail).toMatch(/^Das Modell wurde an 1 Testzeile ausgewertet, zu wenig/u);
   });
 
-  it('is found in an older run by the answers of its training rows', () => {
+  it('is detected in an older run from the labels of its training rows', () => {
     expect(findingOf({ federated: metrics(0.52), guessing: 0.5 }).kind).toBe('guessing');
     expect(mainMetrics({ test: metrics(0.52, 0.3), guessing: 0.5 })?.commonest).toBe(0.3);
   });

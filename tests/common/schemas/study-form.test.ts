@@ -44,11 +44,11 @@ it.each<[Partial<StudyForm>, string]>([
   ],
   [{ serving: 'unattested', validators: 'elm', results: 'pooled' }, 'validators combination unattestedValidators'],
   [{ serving: 'unattested', results: 'by-hospital' }, 'results combination unattestedResults'],
-])('a form with %j is told what to change', (change, said) => {
+])('reports what to change in a form with %j', (change, said) => {
   expect(problemsOfForm(studyForm(change)).map((problem) => Object.values(problem).join(' '))).toEqual([said]);
 });
 
-it('stands for the command', async () => {
+it('plans the same study as the equivalent command', async () => {
   const form = studyForm();
   const flags = {
     title: 'Wards',

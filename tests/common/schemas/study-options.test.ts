@@ -246,7 +246,7 @@ describe('a hidden option', () => {
     [{ targets: 'query' }, { model: 'writer' }, ['targets']],
   ];
 
-  it.each(conflicts)('of %j gives way to the change %j', async (flags, change, unfit) => {
+  it.each(conflicts)('from %j is overridden by the change %j', async (flags, change, unfit) => {
     const earlier = await termsOfFlags(flags);
     const form = formOf(earlier, change);
     expect(withHiddenOptions(optionsOfFields(form), form.hidden).unfit).toEqual(unfit);

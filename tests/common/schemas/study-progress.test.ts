@@ -32,8 +32,8 @@ it('keeps a warning with its arguments, however often another one recurs', () =>
   expect(warnings).toMatchObject([{ code: 'labels-swapped', note }, { code: 'late' }]);
 });
 
-describe('what a study’s process tells', () => {
-  it('becomes its rounds and where it stands', () => {
+describe('the events of a study’s process', () => {
+  it('are folded into its rounds and current state', () => {
     expect(folded(true)).toMatchObject({
       link: { state: 'open', sinceMs: 2000 },
       proof: { kind: 'simulated', atMs: 2000 },
@@ -54,13 +54,13 @@ describe('what a study’s process tells', () => {
     });
   });
 
-  it('tells nothing of a connection when it is of an earlier process', () => {
+  it('restore no connection state when replayed from an earlier process', () => {
     const replayed = folded(false);
     expect(replayed.rounds).toEqual(folded(true).rounds);
     expect(replayed).toMatchObject({ link: { state: 'closed' }, proof: null, phase: 'idle' });
   });
 
-  it('says how far the hidden states of a split study are, and who trains', () => {
+  it('give the progress of a split study’s hidden states, and who is training', () => {
     const states = { kind: 'states', parts: 4, doneBytes: 1, totalBytes: 4 } as const;
     const numbers = { loss: 0.5, learningRate: 1, gradientNorm: 1, tokens: 1, seconds: 1 };
     const after = (event: HospitalEvent): object => {
@@ -77,13 +77,13 @@ describe('what a study’s process tells', () => {
     });
   });
 
-  it('told twice is the same as told once', () => {
+  it('give the same state when replayed twice', () => {
     const twice = folded(false, events);
     expect(withoutTimes(twice)).toEqual(withoutTimes(folded(false)));
     expect(twice.rounds[0]?.startedAtMs).toBe(3000);
   });
 
-  it('keeps one time offline over many tries, and the reason of a refusal after the process ended', () => {
+  it('keep the offline time across retries, and a refusal’s reason after the process has ended', () => {
     const offline = (sinceMs: number): HospitalEvent => ({
       kind: 'offline',
       code: 'server-unreachable',
@@ -103,7 +103,7 @@ describe('what a study’s process tells', () => {
     expect(unlinked(refused, 20_000, 'preparing').link.state).toBe('closed');
   });
 
-  it('has its result on test rows beside the rounds, and is finished whoever tells', () => {
+  it('give the test result and the finished phase, even when replayed', () => {
     const done = folded(false, [
       { kind: 'evaluation', round: 2, isShared: true, split: 'test', ...metrics(0.8) },
       { kind: 'finished', adapterHash: 'b', rounds: 2, folder: '/x' },

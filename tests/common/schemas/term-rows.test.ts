@@ -114,6 +114,6 @@ it('counts a hospital’s own ε as protection on Flower', () => {
   expect(rows).toContainEqual({ topic: 'privacy', says: sentence('terms.flowerNoise') });
 });
 
-it('leaves what a person wrote as it is', () => {
+it('leaves text that a user wrote unchanged', () => {
   expect(renderMessage(sentence('terms.labels', { labels: ['{{labels}}', '$&'] }))).toMatch(/^\{\{labels\}\}, \$&\. /);
 });

@@ -17,7 +17,7 @@ it.each([
   ['the night in which the clocks go back', '2026-10-24', {}, 13],
   ['hours within one day', '2026-01-14', { from: '14:00', until: '16:30' }, 2.5],
   ['Friday night and Saturday morning', '2026-01-16', { hasWeekends: true }, 18],
-])('counts %s', (_, day, change, hours) => {
+])('counts the training hours of %s', (_, day, change, hours) => {
   const quarters = Array.from({ length: 96 }, (__, quarter) => Date.parse(`${day}T12:00Z`) + quarter * 900_000);
   expect(quarters.filter(hoursTest({ ...nights, ...change }))).toHaveLength(4 * hours);
 });

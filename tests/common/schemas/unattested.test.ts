@@ -73,7 +73,7 @@ it('refuses an invitation that carries an attestation policy', () => {
   expect(() => read({}, simulatedPolicy)).toThrow(invalid);
 });
 
-it('declares nothing that the server could read alone, even for a hospital that is invited as a sole validator', () => {
+it('discloses only a hospital’s presence in the clear, even if it is invited as the sole validator', () => {
   for (const validates of [false, true]) {
     const all = disclosuresOf(terms, { hospital: 'ash', validates, hasNoise: false });
     expect(all.filter(({ protection }) => protection === 'clear').map(({ kind }) => kind)).toEqual(['presence']);

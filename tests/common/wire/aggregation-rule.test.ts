@@ -10,7 +10,7 @@ import {
   defaultAggregation,
 } from '../../../src-enclave/common/wire/aggregation-rule.ts';
 
-describe('combining, as a person writes it', () => {
+describe('an aggregation rule as a user types it', () => {
   it.each([
     ['mean', defaultAggregation],
     ['fedavg', defaultAggregation],
@@ -28,7 +28,7 @@ describe('combining, as a person writes it', () => {
     expect(aggregationText.parse(aggregationNames(wanted))).toEqual(wanted);
   });
 
-  it('is written again without what everybody has who chooses nothing', () => {
+  it('is formatted again with the defaults left out', () => {
     expect(
       ['fedavg', 'krum,fedadam:0.02', 'median,unclipped'].map((text) => aggregationNames(aggregationText.parse(text))),
     ).toEqual(['mean', 'krum:1, fedadam:0.02', 'median, unclipped']);
@@ -53,7 +53,7 @@ describe('combining, as a person writes it', () => {
   });
 });
 
-describe('a sum that hides its parts', () => {
+describe('secure aggregation', () => {
   const setting = {
     contributions: 3,
     adapter: 'lora',
@@ -65,12 +65,12 @@ describe('a sum that hides its parts', () => {
   const problem = (text: string, change: Partial<typeof setting> = {}): string | null =>
     aggregationProblem(aggregationText.parse(`${text},secure`), { ...setting, ...change });
 
-  it.each(['mean', 'fedprox', 'fedyogi,most-rows:500', 'ffa-lora', 'rolora'])('goes with %s', (text) => {
+  it.each(['mean', 'fedprox', 'fedyogi,most-rows:500', 'ffa-lora', 'rolora'])('can be combined with %s', (text) => {
     expect(problem(text)).toBeNull();
   });
 
   it.each(['median', 'trimmed-mean', 'krum', 'multi-krum', 'bulyan', 'lora-product', 'adjusted'])(
-    'cannot go with %s, and says why',
+    'cannot be combined with %s, and says why',
     (text) => {
       expect(problem(text, { contributions: 9 })).toBe(
         `cannot combine secure with ${text}, which needs each hospital’s values: with secure aggregation, the server sees only the total`,
@@ -78,7 +78,7 @@ describe('a sum that hides its parts', () => {
     },
   );
 
-  it('needs rounds of three hospitals', () => {
+  it('needs at least three hospitals in each round', () => {
     expect(problem('mean', { contributions: 2 })).toMatch(/at least 3 hospitals in every round for secure aggregation/);
     expect(problem('mean', { isInSteps: true })).toBeNull();
   });

@@ -94,7 +94,7 @@ const contribution: FederationMessage = {
 const one: NamedTensors = new Map([['w', { shape: [2], values: Float32Array.from([1, 2]) }]]);
 
 describe('frames', () => {
-  it('come back as they were, bit for bit', () => {
+  it('round-trip bit for bit', () => {
     fc.assert(
       fc.property(frames, ([message, sent]) => {
         const { message: received, tensors: arrived } = decodeFrame(encodeFrame(message, sent));
@@ -119,7 +119,7 @@ describe('frames', () => {
     expect([...(read.tensors?.get('w')?.values ?? [])]).toEqual([1, 2]);
   });
 
-  it('have exactly header and four bytes per value', () => {
+  it('consist of exactly the header and four bytes per value', () => {
     const empty = encodeFrame(contribution, new Map([['w', { shape: [0], values: new Float32Array() }]]));
     const full = encodeFrame(contribution, one);
     expect(full.length - empty.length).toBe(8);
@@ -127,7 +127,7 @@ describe('frames', () => {
 });
 
 describe('malformed frames', () => {
-  it('are refused when cut anywhere', () => {
+  it('are refused when truncated anywhere', () => {
     fc.assert(
       fc.property(frames, fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }), ([message, sent], part) => {
         const frame = encodeFrame(message, sent);
@@ -198,11 +198,11 @@ describe('malformed frames', () => {
       'tensors-unexpected',
       encodeTensorFrame({ kind: 'join', participant: 'a', planHash: '0'.repeat(64) }, one),
     ],
-  ])('name their fault: %s', (_name, code, bytes) => {
+  ])('give the error code of their fault: %s', (_name, code, bytes) => {
     expect(codeOf(() => decodeFrame(bytes))).toBe(code);
   });
 
-  it('are not written either', () => {
+  it('are refused by the encoder too', () => {
     const axes = new Map([['w', { shape: Array<number>(9).fill(1), values: new Float32Array(1) }]]);
     expect(codeOf(() => encodeFrame(contribution, null))).toBe('tensors-missing');
     expect(codeOf(() => encodeFrame({ ...contribution, loss: Infinity }, one))).toBe('message-invalid');
