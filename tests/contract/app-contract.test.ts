@@ -12,7 +12,7 @@ import {
 } from '../../src-main/contract/index.ts';
 
 describe('public codes', () => {
-  it('exist for every failure and every refusal of the machinery', () => {
+  it('exist for every failure code and every contract error code', () => {
     expect(failureCodes.length).toBeGreaterThan(25);
     expect([...failureCodes, ...contractCodes].filter((code) => !Object.hasOwn(publicCodes, code))).toEqual([]);
   });
@@ -23,13 +23,13 @@ describe('public codes', () => {
     for (const code of codes) expect(code).toMatch(/^CL-[A-Z]{3}-\d{3}$/);
   });
 
-  it('call a code that nobody knows a bug', () => {
+  it('map an unknown code to the code of an internal error', () => {
     expect(publicCode('toString')).toBe('CL-APP-001');
   });
 });
 
 describe('settings', () => {
-  it('have a default for everything, and a change for every setting', () => {
+  it('all have a default, and all but the proxy login are in the change schema', () => {
     // That one is set with its secret.
     expect([...Object.keys(settingsChangeSchema.shape), 'proxyWithLogin'].sort()).toEqual(
       Object.keys(settingsSchema.parse({})).sort(),
@@ -49,14 +49,14 @@ describe('settings', () => {
   });
 
   it.each(['https://huggingface.co', 'https://mirror.example/hub', 'http://127.0.0.1:8080', 'http://[::1]:1'])(
-    'take the mirror %s',
+    'accept the mirror %s',
     (text) => {
       expect(mirrorSchema.parse(text)).toBe(text);
     },
   );
 });
 
-it('no shortcut and no menu action stands twice', () => {
+it('no shortcut and no menu action occurs twice', () => {
   const entries = menus.flatMap((menu) => menu.entries);
   const shortcuts = entries.flatMap((entry) =>
     entry.kind === 'separator' || entry.shortcut === null ? [] : [entry.shortcut],

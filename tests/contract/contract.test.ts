@@ -38,7 +38,7 @@ const describeError = (error: unknown) =>
 const dispatch = createDispatch(contract, handlers, describeError, 200);
 
 describe('the serving side', () => {
-  it('answers a call that fits', async () => {
+  it('answers a valid call', async () => {
     expect(await dispatch('sum.add', { left: 1, right: 2 })).toEqual({ ok: true, value: 3 });
     expect(await dispatch('sum.nothing', undefined)).toEqual({ ok: true, value: undefined });
   });
@@ -66,14 +66,14 @@ describe('the serving side', () => {
     expect(await dispatch('sum.add', input)).toMatchObject({ ok: false, code: 'call-invalid' });
   });
 
-  it('refuses what is too large or no JSON before its shape is looked at', async () => {
+  it('refuses oversized or non-JSON input before validating its shape', async () => {
     expect(await dispatch('sum.add', { left: 'x'.repeat(300) })).toMatchObject({ ok: false, code: 'call-too-large' });
     const circular: Record<string, unknown> = {};
     circular['self'] = circular;
     expect(await dispatch('sum.add', circular)).toMatchObject({ ok: false, code: 'call-too-large' });
   });
 
-  it('turns what a handler throws into a code, and says nothing of a bug', async () => {
+  it('turns a handler’s error into a code, and hides the details of a bug', async () => {
     expect(await dispatch('other.fail', undefined)).toEqual({
       ok: false,
       code: 'disk-full',
@@ -104,7 +104,7 @@ describe('the serving side', () => {
 describe('the calling side', () => {
   const clientOf = (answer: unknown) => createClient(contract, { call: async () => answer });
 
-  it('gives the value, parsed', async () => {
+  it('returns the parsed value', async () => {
     expect(await clientOf({ ok: true, value: 3, extra: 1 }).sum.add({ left: 1, right: 2 })).toBe(3);
   });
 
@@ -114,19 +114,19 @@ describe('the calling side', () => {
   });
 
   it.each([null, 'yes', { ok: true, value: 'three' }, { ok: 'true' }, { ok: false, code: 7 }, { ok: false }])(
-    'refuses the answer %j',
+    'refuses the response %j',
     async (answer) => {
       await expect(clientOf(answer).sum.add({ left: 1, right: 2 })).rejects.toMatchObject({ code: 'answer-invalid' });
     },
   );
 
-  it('has calls and no notifications', () => {
+  it('has methods for calls, but not for notifications', () => {
     expect(Object.keys(clientOf(null).sum)).toEqual(['add', 'nothing']);
   });
 });
 
 describe('notifications', () => {
-  it('reach who listens to them, until the subscription ends', () => {
+  it('reach their listeners until the subscription ends', () => {
     const { bridge, emit } = createDouble(contract, handlers, describeError);
     const listen = createListen(contract, bridge, () => {});
     const heard: number[] = [];
@@ -137,7 +137,7 @@ describe('notifications', () => {
     expect(heard).toEqual([1]);
   });
 
-  it('that do not fit are dropped and named', () => {
+  it('with an invalid payload are dropped and reported', () => {
     const listeners: ((name: string, payload: unknown) => void)[] = [];
     const bridge = {
       listen: (listener: (name: string, payload: unknown) => void) => {
@@ -157,7 +157,7 @@ describe('notifications', () => {
     expect(heard).toEqual([{ by: 3 }]);
   });
 
-  it('cannot be listened to under the name of a call', () => {
+  it('cannot be subscribed to under the name of a call', () => {
     const arrive: ((name: string, payload: unknown) => void)[] = [];
     const bridge = {
       listen: (listener: (name: string, payload: unknown) => void) => {
@@ -176,14 +176,14 @@ describe('notifications', () => {
   });
 });
 
-it('a double serves the same calls over JSON', async () => {
+it('a test double serves the same calls over JSON', async () => {
   const { bridge } = createDouble(contract, handlers, describeError);
   const client = createClient(contract, bridge);
   expect(await client.sum.add({ left: 2, right: 2 })).toBe(4);
   await expect(client.other.fail()).rejects.toMatchObject({ code: 'disk-full' });
 });
 
-it('a handler that is missing or answers something else does not compile', () => {
+it('a handler that is missing or returns the wrong type does not compile', () => {
   // @ts-expect-error -- `other` is missing
   const missing: Handlers<typeof contract> = { sum: handlers.sum };
   const different: Handlers<typeof contract> = {

@@ -58,7 +58,7 @@ describe('lineChart', () => {
     bounds: [0, null],
   } as const;
 
-  it('draws a single point and equal values without a broken number', () => {
+  it('draws a single point and equal values without an invalid number', () => {
     const series = [{ name: 'Ash', style: seriesStyle(0), points: [{ x: 1, y: 0 }], hasMarkers: true }];
     const drawn = lineChart({ ...chart, series })?.markup ?? '';
     expect(drawn).toContain('role="img"');
@@ -71,7 +71,7 @@ describe('lineChart', () => {
 });
 
 describe('seriesStyle', () => {
-  it('tells the first 36 series apart by color and dash together', () => {
+  it('tells the first 36 series apart by colour and dash together', () => {
     const looks = Array.from({ length: 36 }, (_, index) => {
       const style = seriesStyle(index);
       return `${style.className} ${style.dash ?? 'solid'}`;

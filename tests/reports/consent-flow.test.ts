@@ -56,7 +56,7 @@ it.each([
   expect(new Set([1, 2, 3, 4].map((few) => flowWith(caseOf(few)))).size).toBe(1);
 });
 
-it('gives no count beside ε', () => {
+it('withholds the counts if the run used differential privacy', () => {
   expect(flowWith({ neverStored: 12, isPrivate: true })).toMatch(/^\D*Consent: counts withheld$/);
 });
 

@@ -28,7 +28,7 @@ const view = (change: Partial<OfficeView>): OfficeView => ({
   ...change,
 });
 
-it('tells of a study what has changed, a long wait once, and no single step', () => {
+it('reports a study’s changes, a long wait only once, and no individual steps', () => {
   const news = new StudyNews();
   expect(news.since(view({}), 0)).toEqual(['Round 1 of 2: waiting for birch.']);
   expect(news.since(view({ sentence: 'step 2', waitingSince: at(5) }), 10_000)).toEqual([]);

@@ -30,16 +30,16 @@ describe('format', () => {
     expect(formatDuration(seconds)).toBe(text);
   });
 
-  it('writes a dash for what is no number', () => {
+  it('writes a dash for a value that is not a number', () => {
     expect([formatPercent(Number.NaN), formatDuration(Infinity)]).toEqual(['–', '–']);
   });
 
-  it('writes moments in UTC and leaves other text alone', () => {
+  it('writes timestamps in UTC and leaves other text alone', () => {
     expect(formatMoment('2026-01-14T09:30:00.000Z')).toBe('14 Jan 2026, 09:30 UTC');
     expect(formatMoment('yesterday')).toBe('yesterday');
   });
 
-  it('shortens names by what a reader sees as characters', () => {
+  it('shortens names by graphemes', () => {
     expect(shorten('Northfield General', 10)).toBe('Northfiel…');
     expect(shorten('👩‍⚕️👩‍⚕️👩‍⚕️', 3)).toBe('👩‍⚕️👩‍⚕️👩‍⚕️');
     expect([plural(1, 'round', 'rounds'), plural(1200, 'round', 'rounds')]).toEqual(['1 round', '1,200 rounds']);

@@ -10,7 +10,7 @@ describe('html', () => {
     );
   });
 
-  it('places markup, lists, numbers and nothing', () => {
+  it('interpolates markup, lists, numbers and null', () => {
     const items = ['a&b', html`<li>${1.5}</li>`, null];
     expect(html`<p>${items}</p>`.markup).toBe('<p>a&amp;b<li>1.5</li></p>');
   });

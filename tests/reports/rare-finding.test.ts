@@ -16,7 +16,7 @@ const inApp = (told: readonly RunEvent[]): readonly string[] =>
   findingLines(findingOf(new RunFold(expectedOf(simulationChoiceSchema.parse({})), 0, told).facts), 'en');
 
 describe('the result of a rare finding', () => {
-  it('is said alike by the app, the report and the terminal', () => {
+  it('is worded the same in the app, the report and the terminal', () => {
     const lines = inApp(events);
     expect(lines).toEqual([
       headline,
@@ -55,7 +55,7 @@ describe('the result of a rare finding', () => {
     expect(report.split(`<b>${shared}</b>`).length - 1).toBe(5);
   });
 
-  it('of a run of an older version follows from its confusion matrices', () => {
+  it('is derived from the confusion matrices for a run of an older version', () => {
     const older = ({ examples, loss, accuracy, macroF1, auroc }: Metrics): Metrics => ({
       examples,
       loss,

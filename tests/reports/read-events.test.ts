@@ -21,7 +21,7 @@ const events = simulateEvents({ rounds: 1, stepsPerRound: 3 });
 const whole = events.map((event) => `${JSON.stringify(event)}\n`).join('');
 
 describe('readEvents', () => {
-  it('gives back what was written', async () => {
+  it('returns the events that were written', async () => {
     expect(await readEvents(await fileOf(whole))).toEqual(events);
   });
 
@@ -34,7 +34,7 @@ describe('readEvents', () => {
     expect(read.map((event) => event.kind === 'evaluation' && event.confusion?.labels)).toEqual([undefined, labels]);
   });
 
-  it('drops a last line that a stop tore, at every length', async () => {
+  it('drops a partly written last line, at any length', async () => {
     const last = JSON.stringify(events.at(-1));
     for (let kept = 1; kept < last.length; kept += 97)
       expect(
@@ -53,7 +53,7 @@ describe('readEvents', () => {
     await expect(reading).rejects.toMatchObject({ code: 'run-invalid', message: expect.stringContaining('Line 3 ') });
   });
 
-  it('refuses a bad last line that was written whole', async () => {
+  it('refuses an invalid last line that is complete', async () => {
     await expect(readEvents(await fileOf(`${whole}{"kind":"step"}\n`))).rejects.toMatchObject({ code: 'run-invalid' });
   });
 

@@ -40,7 +40,7 @@ describe.each(streams)('the report of %s', (_, events) => {
     expect(withoutFont).not.toContain('@import');
   });
 
-  it('carries a policy that allows its own style and nothing else', () => {
+  it('has a content security policy that allows only its own style', () => {
     const style = /<style>([^]*?)<\/style>/u.exec(page)?.[1] ?? '';
     const hash = createHash('sha256').update(style).digest('base64');
     expect(page).toContain(
@@ -48,7 +48,7 @@ describe.each(streams)('the report of %s', (_, events) => {
     );
   });
 
-  it('is the same each time, below 400 kB, and has no broken number', () => {
+  it('is deterministic, is below 400 kB, and has no invalid number', () => {
     expect(renderReport(events)).toBe(page);
     expect(Buffer.byteLength(page)).toBeLessThan(400_000);
     expect(withoutFont.replace(/<style>[^]*?<\/style>/u, '')).not.toMatch(/NaN|Infinity|undefined|\[object/u);
@@ -85,7 +85,7 @@ describe('renderReport', () => {
     expect(page).toContain('299,112');
   });
 
-  it('shows a training without hospitals and without the mark', () => {
+  it('shows a single-site run without hospital sections or the SIMULATED mark', () => {
     expect(headings(renderReport(trainEvents()))).toEqual([
       'headline',
       'cases',
@@ -135,7 +135,7 @@ describe('renderReport', () => {
     expect([...same].filter((line) => !line.includes('were cut'))).toEqual([]);
   });
 
-  it('says a warning in German where it has words for its code', () => {
+  it('translates a warning into German if its code has a translation', () => {
     const warning = { kind: 'warning', code: 'steps-few', message: 'A hospital takes few steps.' } as const;
     const page = renderReport([...simulateEvents(), warning], 'de');
     expect(page).toContain('zu wenige Trainingsschritte');
@@ -151,7 +151,7 @@ describe('renderReport', () => {
     expect(renderReport(events, 'de')).not.toContain(message);
   });
 
-  it('speaks of an early warning as of something past', () => {
+  it('words an early warning in the past tense', () => {
     const message = 'The model shows no clear sign of learning yet. It may still improve.';
     const page = renderReport([...simulateEvents(), { kind: 'warning', code: 'learns-nothing-yet', message }]);
     expect(page).toContain('The first evaluation showed no clear sign that the model is learning.');
@@ -168,7 +168,7 @@ describe('renderReport', () => {
     expect(report).toMatch(/With more than 100 labels.*code 100/s);
   });
 
-  it('has the F1 of the labels that occur, whatever an older version wrote down', () => {
+  it('computes macro-F1 over the labels that occur, whatever an older version recorded', () => {
     const counts = [
       [3, 1, 0],
       [0, 4, 0],
@@ -220,7 +220,7 @@ describe('renderReport', () => {
     for (const sentence of sentences) expect(page).toContain(sentence);
   });
 
-  it('counts what a round’s adapter cost, once it was published', () => {
+  it('counts the download of a round’s adapter only once it was published', () => {
     const hospitals = planIn(simulateEvents()).federation?.hospitals.map(({ id }) => id) ?? [];
     const exchange = hospitals.map((hospital) => ({ hospital, bytesUp: 300_000, bytesDown: 600_000 }));
     const events = simulateEvents().map((event) => (event.kind === 'round' ? { ...event, exchange } : event));
@@ -233,7 +233,7 @@ describe('renderReport', () => {
     expect(renderReport(stopped)).toContain('Hospitals sent 3.6 MB and received 6 MB.');
   });
 
-  it('says what text can be read from, how the model was cut, and who was sent something', () => {
+  it('states what text can be recovered from, where the model was split, and whether the run sent anything', () => {
     const pageOf = (how: object, more: object = {}): string => {
       const [started, ...rest] = simulateEvents();
       if (started?.kind !== 'started' || started.plan.federation === null) throw new TypeError('no simulation');
@@ -255,7 +255,7 @@ describe('renderReport', () => {
     expect(pageOf({}, { shielding: 'book' })).not.toContain('this run sent nothing');
   });
 
-  it('writes perplexities with their sign and no idle digits, and no rate of a head that is not there', () => {
+  it('rounds perplexities, signs their difference, and shows no learning rate for an absent head', () => {
     const written = (perplexity: number) => ({ examples: 6, loss: Math.log(perplexity), perplexity });
     const events = simulateEvents({ labels: ['a', 'b'] }).map((event): RunEvent => {
       if (event.kind === 'started')
@@ -271,7 +271,7 @@ describe('renderReport', () => {
     expect(page).not.toContain('Head learning rate');
   });
 
-  it('has no loss of a round in which hospitals told none', () => {
+  it('shows a dash for the loss of a round in which hospitals reported none', () => {
     const lossOf = (loss: number): string | undefined => {
       const events = simulateEvents({ rounds: 1 }).map((event) =>
         event.kind === 'round' ? { ...event, loss, seconds: 4 } : event,
@@ -281,7 +281,7 @@ describe('renderReport', () => {
     expect([lossOf(0.6), lossOf(0)]).toEqual(['0.600', '–']);
   });
 
-  it('escapes names wherever they stand', () => {
+  it('escapes names wherever they appear', () => {
     const page = renderReport(simulateEvents({ hospitals: [hostile, 'B'], labels: [hostile, 'y'], dataName: hostile }));
     expect(page).not.toContain('<script');
     expect(page).not.toContain("onerror='");
@@ -329,7 +329,7 @@ describe('findMain', () => {
       viewRun(simulateEvents({ togetherAccuracy: together, aloneAccuracy: alone, rounds: 1, stepsPerRound: 2 })),
     );
 
-  it('claims a gain only beyond the interval', () => {
+  it('claims a gain only if it is statistically significant', () => {
     expect(finding(0.962, 0.63)).toMatchObject({ verdict: 'gain', figure: '+33.2 points' });
     expect(finding(0.741, 0.738)).toMatchObject({ verdict: 'noGain', figure: '+0.3 points' });
     expect(finding(0.738, 0.741)).toMatchObject({ verdict: 'noGain' });
@@ -348,7 +348,7 @@ describe('findMain', () => {
     expect(page.detail).toMatch(/^Check that you chose the right columns/u);
   });
 
-  it('gives the plain result when nothing was trained alone', () => {
+  it('gives the plain result if there was no local-only training', () => {
     const events = simulateEvents({ isCompared: false });
     expect(planIn(events).federation?.compare).toBe(false);
     expect(findMain(viewRun(events))).toMatchObject({ verdict: 'measured', figure: '96.2%' });

@@ -68,7 +68,7 @@ it('describes a model without the later rounds, and with real names', () => {
 });
 
 it.each([30, 200])(
-  'tells a hospital with %s absences its part without names, within the size of a note',
+  'gives a hospital with %s absences its own participation, without others’ names and within a size limit',
   (absences) => {
     let record = emptyRecord;
     for (let at = 0; at < absences; at++)

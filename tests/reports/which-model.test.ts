@@ -24,7 +24,7 @@ it.each([
   expect(card.slice(-2).map((row) => row.split('|')[1])).toEqual([' Word-count baseline ', ' Linear stage (kept) ']);
 });
 
-it('claims nothing about the result of an earlier release', () => {
+it('claims no training stage for the result of an earlier release', () => {
   expect(renderReport(rareFindingEvents())).not.toMatch(/fine-tun|linear stage/i);
 });
 
