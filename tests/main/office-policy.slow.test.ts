@@ -10,7 +10,7 @@ import { makeStudyOnDisk, simulatedPolicy } from '../support/federation/study-on
 import { openApp } from '../support/open-app.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('stands in later invitations once the server has taken it, and never before', async () => {
+it('the office stores a renewed attestation policy only if it is accepted', async () => {
   const study = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
   const server = await startServer({ ...study, state: join(study.folder, 'state') });
   onTestFinished(async () => void (await server.end('SIGKILL')));

@@ -19,7 +19,7 @@ function renderer(): string {
   return root;
 }
 
-test('files of the folder are served with their types; the root is the page', async () => {
+test('files are served with their content types, and / serves index.html', async () => {
   const root = renderer();
   const text = async (path: string) => {
     const { status, headers, body } = await readStaticFile(root, path);
@@ -31,7 +31,7 @@ test('files of the folder are served with their types; the root is the page', as
   expect(await text('/assets/font.woff2')).toEqual([200, 'font/woff2', 'font']);
 });
 
-test('only a file that is named after its content may be kept for good', async () => {
+test('only a file with a content hash in its name is cached as immutable', async () => {
   const root = renderer();
   const caching = async (path: string) => (await readStaticFile(root, path)).headers['cache-control'];
   expect(await caching('/assets/index-AbCd_123.js')).toContain('immutable');
@@ -67,7 +67,7 @@ test.each([
   '/assets/key.pem',
   '/index.html::$DATA',
   `/${'a'.repeat(2000)}`,
-])('%j is no file of the renderer', async (path) => {
+])('%j returns 404', async (path) => {
   const { status, body } = await readStaticFile(renderer(), path);
   expect([status, body.length]).toEqual([404, 0]);
 });

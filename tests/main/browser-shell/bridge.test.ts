@@ -36,7 +36,7 @@ function source(index = 0): FakeEventSource {
   return made;
 }
 
-test('no call goes out before notifications can come', async () => {
+test('holds calls back until the event stream is open', async () => {
   const links: boolean[] = [];
   const bridge = browserBridge((isConnected) => links.push(isConnected));
   const call = bridge.call('app.info', undefined);
@@ -48,7 +48,7 @@ test('no call goes out before notifications can come', async () => {
   expect(links).toEqual([true]);
 });
 
-test('calls go out as well when the stream is refused, and the stream is asked for again', async () => {
+test('still sends calls when the event stream is refused, and reopens the stream', async () => {
   const links: boolean[] = [];
   const bridge = browserBridge((isConnected) => links.push(isConnected));
   source().readyState = FakeEventSource.CLOSED;
@@ -59,14 +59,14 @@ test('calls go out as well when the stream is refused, and the stream is asked f
   expect(links).toEqual([false, true]);
 });
 
-test('a stream that connects again by itself is left alone', async () => {
+test('opens no second event stream while the first is reconnecting', async () => {
   browserBridge(() => {});
   source().dispatchEvent(new Event('error'));
   await vi.runOnlyPendingTimersAsync();
   expect(FakeEventSource.made).toHaveLength(1);
 });
 
-test('messages reach whoever listens, until they stop; what is no message is dropped', () => {
+test('delivers messages to a listener until it unsubscribes, and drops malformed ones', () => {
   const bridge = browserBridge(() => {});
   const heard: unknown[] = [];
   const stop = bridge.listen((name, payload) => heard.push([name, payload]));
@@ -80,7 +80,7 @@ test('messages reach whoever listens, until they stop; what is no message is dro
   expect(heard).toEqual([['runs.removed', { id: 'x' }]]);
 });
 
-test('a program that does not answer is a failed reply', async () => {
+test('a failed fetch becomes a shell-disconnected reply', async () => {
   const bridge = browserBridge(() => {});
   source().dispatchEvent(new Event('open'));
   fetched.mockRejectedValue(new TypeError('Failed to fetch'));

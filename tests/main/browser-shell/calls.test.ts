@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { pageText, sendRaw, startTestServer } from './test-server.ts';
 
-test('a call of the contract is answered', async () => {
+test('calls defined in the API contract get a JSON response', async () => {
   const { signIn, state } = await startTestServer();
   const page = await signIn();
   expect(await page.call('app.info')).toEqual({ ok: true, value: state.info });
@@ -42,7 +42,7 @@ test.each([
   ['application/json, text/plain', 415],
   ['application/jsonp', 415],
   ['application/json; charset=utf-16', 415],
-])('a body of type %s is not taken for JSON', async (type, status) => {
+])('a body with content type %s is refused', async (type, status) => {
   const { signIn } = await startTestServer();
   const page = await signIn();
   const sent = { method: 'POST', path: '/call/app.info', body: 'null' };
@@ -52,7 +52,7 @@ test.each([
   expect((await page.send({ ...sent, headers: squeezed })).status).toBe(415);
 });
 
-test.each(['{', '{"a":1}}', '\u0000', 'NaN', "{'a':1}"])('%j is not JSON', async (body) => {
+test.each(['{', '{"a":1}}', '\u0000', 'NaN', "{'a':1}"])('the body %j is refused as invalid JSON', async (body) => {
   const { signIn } = await startTestServer();
   const answer = await (
     await signIn()
@@ -60,7 +60,7 @@ test.each(['{', '{"a":1}}', '\u0000', 'NaN', "{'a':1}"])('%j is not JSON', async
   expect([answer.status, JSON.parse(answer.text)]).toMatchObject([400, { ok: false, code: 'call-invalid' }]);
 });
 
-test('bytes that are no text are refused', async () => {
+test('a body that is not valid UTF-8 is refused', async () => {
   const { signIn } = await startTestServer();
   const answer = await (
     await signIn()
@@ -119,7 +119,7 @@ test('CONNECT is cut off', async () => {
   expect(text).not.toMatch(/ 200 /);
 });
 
-test('files: the page, hashed assets for good, HEAD without a body, nothing outside', async () => {
+test('serves the page, hashed assets as immutable and HEAD without a body, and no file outside the renderer folder', async () => {
   const { signIn } = await startTestServer();
   const page = await signIn();
   expect((await page.send({ path: '/' })).text).toBe(pageText);
@@ -145,7 +145,7 @@ test('files: the page, hashed assets for good, HEAD without a body, nothing outs
   }
 });
 
-describe('on the wire', () => {
+describe('raw HTTP requests', () => {
   const request = (port: number, line: string, more = '') =>
     sendRaw(port, `${line}\r\nHost: 127.0.0.1:${port}\r\n${more}Connection: close\r\n\r\n`);
 
@@ -161,7 +161,7 @@ describe('on the wire', () => {
     expect(await request(port, line)).toMatch(/^HTTP\/1\.1 4\d\d /);
   });
 
-  test('nothing of a request gets into the head of an answer', async () => {
+  test('a request cannot inject response headers', async () => {
     const { port } = await startTestServer();
     const answer = await request(port, 'GET /?token=x%0d%0aSet-Cookie:%20planted=1 HTTP/1.1');
     expect(answer).toMatch(/^HTTP\/1\.1 403 /);
@@ -170,7 +170,7 @@ describe('on the wire', () => {
     expect(bare).not.toContain('X-Two');
   });
 
-  test('two lengths, or a length and chunks, are refused', async () => {
+  test('two Content-Length headers, or one combined with chunked encoding, are refused', async () => {
     const { port } = await startTestServer();
     const line = 'POST /call/app.info HTTP/1.1';
     expect(await request(port, line, 'Content-Length: 4\r\nContent-Length: 5\r\n')).toMatch(/^HTTP\/1\.1 400 /);
@@ -179,13 +179,13 @@ describe('on the wire', () => {
     );
   });
 
-  test('a head that is too large is refused', async () => {
+  test('oversized headers are refused', async () => {
     const { port } = await startTestServer();
     expect(await request(port, 'GET / HTTP/1.1', `X-Long: ${'a'.repeat(20_000)}\r\n`)).toMatch(/^HTTP\/1\.1 4\d\d /);
   });
 });
 
-test('every answer carries the headers that bind the page', async () => {
+test('every response carries the content security policy and the other security headers', async () => {
   const { server, port, origin, signIn } = await startTestServer();
   const page = await signIn();
   const token = server.newLink().slice(origin.length);

@@ -44,7 +44,7 @@ test('each notification is one message with name and payload', async () => {
   response.destroy();
 });
 
-test('what a call changes is told to every page', async () => {
+test('a settings change is sent to every open event stream', async () => {
   const { signIn } = await startTestServer();
   const page = await signIn();
   const streams = await Promise.all([page.open(stream), page.open(stream)]);
@@ -55,14 +55,14 @@ test('what a call changes is told to every page', async () => {
   }
 });
 
-test('a stream without notifications gets signs of life', async () => {
+test('an idle stream gets heartbeats', async () => {
   const { signIn } = await startTestServer({ eventStreamLimits: { ...eventStreamLimits, heartbeatMs: 5 } });
   const response = await (await signIn()).open(stream);
   expect(await readUntil(response, /: still here\n\n: still here\n\n/)).toBeTruthy();
   response.destroy();
 });
 
-test('there are only so many streams; one that ends makes room', async () => {
+test('the number of streams is limited, and closing one frees a slot', async () => {
   const { signIn } = await startTestServer({ eventStreamLimits: { ...eventStreamLimits, maxStreams: 1 } });
   const page = await signIn();
   const first = await page.open(stream);
@@ -78,7 +78,7 @@ test('there are only so many streams; one that ends makes room', async () => {
     .toBe(200);
 });
 
-test('a page that does not read is cut off; the others miss nothing', async () => {
+test('a client that stops reading is disconnected, and the others miss nothing', async () => {
   const { signIn, emit } = await startTestServer({
     eventStreamLimits: { ...eventStreamLimits, maxBufferedBytes: 2_000_000 },
   });
@@ -101,7 +101,7 @@ test('a page that does not read is cut off; the others miss nothing', async () =
   quick.destroy();
 });
 
-test('the end of the session and of the program ends the streams', async () => {
+test('streams close when the session is replaced or the server stops', async () => {
   const { signIn, server } = await startTestServer();
   const first = await (await signIn()).open(stream);
   first.resume();

@@ -44,7 +44,7 @@ function filesOf(folder: string): readonly string[] {
     .map((entry) => join(entry.parentPath, entry.name));
 }
 
-test('a page is served by the enclave behind it; Enter prints a new address; Ctrl-C ends all', async () => {
+test('serves calls from a real enclave; Enter prints a new sign-in link; Ctrl-C stops the shell and the enclave', async () => {
   const home = temporaryFolder();
   const shell = await start(home);
   const call = await signIn(shell);
@@ -76,7 +76,7 @@ test('a page is served by the enclave behind it; Enter prints a new address; Ctr
   }
 });
 
-test('a second program on the same data says so in the terminal and to the page', async () => {
+test('a second instance reports that the data folder is in use, in the terminal and to the page', async () => {
   const home = temporaryFolder();
   const first = await start(home);
   expect(await (await signIn(first))('runs.list')).toMatchObject({ ok: true });
@@ -85,7 +85,7 @@ test('a second program on the same data says so in the terminal and to the page'
   expect(await (await signIn(second))('runs.list')).toMatchObject({ ok: false, code: 'data-folder-in-use' });
 });
 
-test('a port that is taken, a strange option and another host end it with words', async () => {
+test('exits with an explanation if the port is in use, an option is unknown or the host is not loopback', async () => {
   const taken = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => {
     taken.close();

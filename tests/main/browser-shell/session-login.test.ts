@@ -7,7 +7,7 @@ import { pageText, send, sendRaw, startTestServer } from './test-server.ts';
 
 const tokenOf = (link: string): string => new URL(link).searchParams.get('token') ?? '';
 
-test('the right token opens the door once: a session cookie and the way to the page', async () => {
+test('a valid token works once: it sets a session cookie and redirects to the page', async () => {
   const { server, port, origin } = await startTestServer();
   const link = server.newLink();
   expect(tokenOf(link)).toMatch(/^[\w-]{43}$/);
@@ -28,7 +28,7 @@ test('the right token opens the door once: a session cookie and the way to the p
 });
 
 test.each(['', 'xyzzy', 'a'.repeat(43), '%00', 'a'.repeat(10_000)])(
-  'a wrong token (%j) opens nothing and is not shown',
+  'a wrong token (%j) is refused and not echoed',
   async (token) => {
     const { server, port } = await startTestServer();
     server.newLink();
@@ -39,7 +39,7 @@ test.each(['', 'xyzzy', 'a'.repeat(43), '%00', 'a'.repeat(10_000)])(
   },
 );
 
-test('nothing opens before a link was made, and a new link makes the one before it void', async () => {
+test('sign-in is refused before a link exists, and a new link invalidates the previous one', async () => {
   const { server, port, origin } = await startTestServer();
   expect((await send(port, { path: '/?token=' })).status).toBe(403);
   const first = server.newLink();
@@ -48,7 +48,7 @@ test('nothing opens before a link was made, and a new link makes the one before 
   expect((await send(port, { path: second.slice(origin.length) })).status).toBe(303);
 });
 
-test('a look at the link without a visit does not spend it', async () => {
+test('a HEAD or prefetch request does not use up the link', async () => {
   const { server, port, origin } = await startTestServer();
   const path = server.newLink().slice(origin.length);
   expect((await send(port, { method: 'HEAD', path })).status).toBe(403);
@@ -56,7 +56,7 @@ test('a look at the link without a visit does not spend it', async () => {
   expect((await send(port, { path })).status).toBe(303);
 });
 
-test('the next session ends the one before it', async () => {
+test('a new session ends the previous one', async () => {
   const { signIn } = await startTestServer();
   const first = await signIn();
   expect(await first.call('app.info')).toMatchObject({ ok: true });
@@ -72,7 +72,7 @@ test.each([
   'cloister-session-PORT=',
   'cloister-session-PORT=aaaa',
   'cloister-session-PORT',
-])('with the cookie %j there is neither page, call, stream nor upload', async (template) => {
+])('with the cookie %j, the page, calls, event stream and uploads all return 401', async (template) => {
   const { server, port, origin, signIn } = await startTestServer();
   await signIn();
   server.newLink();
@@ -89,7 +89,7 @@ test.each([
   expect((await send(port, { method: 'PUT', path: `/upload/${'0'.repeat(32)}/0`, headers })).status).toBe(401);
 });
 
-test('a page that had a name rebound to this computer is refused, whatever else it has', async () => {
+test('a foreign Host header (DNS rebinding) is refused even with a valid cookie or token', async () => {
   const { server, port, origin, signIn } = await startTestServer();
   const { cookie } = await signIn();
   const path = server.newLink().slice(origin.length);
@@ -125,7 +125,7 @@ test('two Host headers, or none, are refused', async () => {
   expect(await sendRaw(port, 'GET / HTTP/1.1\r\nConnection: close\r\n\r\n')).toMatch(/^HTTP\/1\.1 400 /);
 });
 
-test('localhost is the same computer', async () => {
+test('localhost is accepted as the host name', async () => {
   const { server, port, origin } = await startTestServer();
   const host = `localhost:${port}`;
   const entered = await send(port, { path: server.newLink().slice(origin.length), headers: { host } });
@@ -135,7 +135,7 @@ test('localhost is the same computer', async () => {
   expect(call.status).toBe(200);
 });
 
-test('another origin or site gets nothing, and no answer tells a browser to share', async () => {
+test('cross-origin and cross-site requests are refused, without CORS headers', async () => {
   const { port, origin, signIn } = await startTestServer();
   const { cookie } = await signIn();
   const json = { cookie, 'content-type': 'application/json' };
@@ -185,7 +185,7 @@ test('it listens on the loopback address and on no other', async () => {
   }
 });
 
-test('a connection that a browser opened ahead and never used is closed without an answer', async () => {
+test('an unused preconnection is closed without a response', async () => {
   const { port } = await startTestServer({ headersTimeoutMs: 50 });
   expect(await sendRaw(port, '')).toBe('');
 });

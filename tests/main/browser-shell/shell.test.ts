@@ -8,7 +8,7 @@ import { parseShellOptions } from '../../../src-main/browser-shell/options.ts';
 import { nodeFork } from '../../../src-enclave/workflows/host/node-fork.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-test('without options any free port is taken and nothing is opened', () => {
+test('defaults to any free port and does not open a browser', () => {
   expect(parseShellOptions([])).toEqual({ kind: 'start', options: { port: 0, isOpening: false } });
   expect(parseShellOptions(['--port', '8080', '--open', '--host', 'localhost'])).toEqual({
     kind: 'start',
@@ -33,11 +33,11 @@ test.each([
   [['--port']],
   [['--unknown']],
   [['word']],
-])('%j is refused with words', (args) => {
+])('%j is refused with an explanation', (args) => {
   expect(parseShellOptions(args)).toMatchObject({ kind: 'refused', sentence: expect.stringMatching(/\w\.( |$)/) });
 });
 
-test('there are no dialogs, no window and no keystore; exports have their folder', async () => {
+test('has no dialogs, window or keystore, and saves to the exports folder', async () => {
   const exportsFolder = join(temporaryFolder(), 'exports');
   const shell = browserShell({
     fork: nodeFork,
@@ -53,7 +53,7 @@ test('there are no dialogs, no window and no keystore; exports have their folder
   expect(shell.info).toMatchObject({ shell: 'browser', isPackaged: false, hasNativeFrame: true });
 });
 
-test('a secret is read again; one that the desktop app encrypted is refused with words', async () => {
+test('a stored secret can be read back; one that the desktop app encrypted is refused with advice', async () => {
   const { secrets } = browserShell({
     fork: nodeFork,
     enclaveModule: '',
@@ -65,7 +65,7 @@ test('a secret is read again; one that the desktop app encrypted is refused with
   await expect(secrets.reveal(Buffer.from([1, 2, 3]))).rejects.toThrow('Enter the token again in Settings');
 });
 
-test('the parts of the product lie beside the built program, or in the checkout', () => {
+test('resolves the process modules next to the built program, or in the source tree', () => {
   expect(productFiles(join('/app', 'dist', 'browser-shell.js'))).toEqual({
     enclaveModule: join('/app', 'dist', 'enclave.js'),
     hospitalModule: join('/app', 'dist', 'hospital.js'),

@@ -40,7 +40,7 @@ async function startWithTickets(options: Parameters<typeof startTestServer>[0] =
   return { ...server, issued };
 }
 
-test('one GGUF file arrives and becomes a ticket, without a path in the answer', async () => {
+test('an uploaded GGUF file gets a ticket, and the response contains no path', async () => {
   const { signIn, uploadsFolder, issued } = await startWithTickets();
   const page = await signIn();
   const id = await begun(page, 'gguf', { name: 'Modèle 1 (Q4_K).gguf', sizeBytes: 3 });
@@ -58,7 +58,7 @@ test('one GGUF file arrives and becomes a ticket, without a path in the answer',
   expect(await page.call('upload.end', { id })).toMatchObject({ ok: false, code: 'cancelled' });
 });
 
-test('a folder arrives with its files, empty ones too, at the same time', async () => {
+test('the files of a folder can be uploaded in parallel, including empty ones', async () => {
   const { signIn, uploadsFolder, issued } = await startWithTickets();
   const page = await signIn();
   const files = [
@@ -128,7 +128,7 @@ test.each<[UploadKind, readonly string[]]>([
   ['folder', ['m/config.json', 'm/config.json']],
   ['folder', ['m/config.json', 'm/Config.JSON']],
   ['folder', ['m/a', 'm/a/b']],
-])('%s: %j is no model', async (kind, names) => {
+])('a %s upload of %j is refused', async (kind, names) => {
   const { signIn, uploadsFolder } = await startTestServer();
   const reply = await begin(await signIn(), kind, ...names.map((name) => ({ name, sizeBytes: 1 })));
   expect(reply).toMatchObject({ ok: false, code: 'option-invalid' });
@@ -142,12 +142,12 @@ test.each([
   { kind: 'gguf', files: [{ name: '', sizeBytes: 1 }] },
   { kind: 'other', files: [{ name: 'a', sizeBytes: 1 }] },
   { kind: 'folder', files: Array.from({ length: 1001 }, (_, index) => ({ name: `m/${index}`, sizeBytes: 1 })) },
-])('%.80j has the wrong shape', async (input) => {
+])('the malformed request %.80j is refused', async (input) => {
   const { signIn } = await startTestServer();
   expect(await (await signIn()).call('upload.begin', input)).toMatchObject({ ok: false, code: 'call-invalid' });
 });
 
-test('what does not fit on the disk is refused before it comes, together with what is on its way', async () => {
+test('an upload that would not fit on the disk is refused in advance, counting uploads in progress', async () => {
   const uploadsFolder = join(temporaryFolder(), 'uploads');
   const { signIn } = await startTestServer({
     uploads: { folder: uploadsFolder, freeBytes: async () => 100_000_000 },
@@ -162,15 +162,18 @@ test('what does not fit on the disk is refused before it comes, together with wh
   expect(await begin(page, 'gguf', { name: 'b.gguf', sizeBytes: 60_000_000 })).toMatchObject({ code: 'disk-full' });
 });
 
-test.each(['ab', 'abcd', ''])('a file of 3 bytes that comes as %j is refused, and the upload is gone', async (body) => {
-  const { signIn, uploadsFolder } = await startTestServer();
-  const page = await signIn();
-  const id = await begun(page, 'folder', { name: 'm/one', sizeBytes: 3 }, { name: 'm/two', sizeBytes: 3 });
-  expect((await page.put(id, 0, 'abc')).status).toBe(204);
-  expect((await page.put(id, 1, body)).status).toBe(409);
-  expect(stored(uploadsFolder)).toEqual([]);
-  expect(await page.call('upload.end', { id })).toMatchObject({ ok: false, code: 'data-invalid' });
-});
+test.each(['ab', 'abcd', ''])(
+  'a file declared as 3 bytes but sent as %j is refused, and the upload is removed',
+  async (body) => {
+    const { signIn, uploadsFolder } = await startTestServer();
+    const page = await signIn();
+    const id = await begun(page, 'folder', { name: 'm/one', sizeBytes: 3 }, { name: 'm/two', sizeBytes: 3 });
+    expect((await page.put(id, 0, 'abc')).status).toBe(204);
+    expect((await page.put(id, 1, body)).status).toBe(409);
+    expect(stored(uploadsFolder)).toEqual([]);
+    expect(await page.call('upload.end', { id })).toMatchObject({ ok: false, code: 'data-invalid' });
+  },
+);
 
 test('a body without a length is refused', async () => {
   const { signIn, uploadsFolder } = await startTestServer();
@@ -182,7 +185,7 @@ test('a body without a length is refused', async () => {
   expect(stored(uploadsFolder)).toEqual([]);
 });
 
-test('files that were not named, came already, or belong to no upload are refused', async () => {
+test('files that were not declared, were already received or belong to no upload are refused', async () => {
   const { signIn, uploadsFolder } = await startTestServer();
   const page = await signIn();
   const id = await begun(page, 'gguf', { name: 'a.gguf', sizeBytes: 3 });
@@ -195,7 +198,7 @@ test('files that were not named, came already, or belong to no upload are refuse
     expect((await page.send({ method: 'PUT', path, body: 'abc' })).status, path).toBe(405);
 });
 
-test('a form cannot send a file', async () => {
+test('the content types of an HTML form are refused', async () => {
   const { signIn } = await startTestServer();
   const page = await signIn();
   const id = await begun(page, 'gguf', { name: 'a.gguf', sizeBytes: 3 });
@@ -205,7 +208,7 @@ test('a form cannot send a file', async () => {
   }
 });
 
-test('an upload that ends before it is whole is gone', async () => {
+test('an upload that is ended while files are missing is removed', async () => {
   const { signIn, uploadsFolder } = await startTestServer();
   const page = await signIn();
   const id = await begun(page, 'folder', { name: 'm/one', sizeBytes: 3 }, { name: 'm/two', sizeBytes: 3 });
@@ -260,14 +263,14 @@ test('an upload that is aborted while a file arrives is removed, and so are all 
   await expect.poll(() => stored(uploadsFolder)).toEqual([]);
 });
 
-test('an upload that is left alone is removed', async () => {
+test('an idle upload is removed', async () => {
   const uploadsFolder = join(temporaryFolder(), 'uploads');
   const { signIn } = await startTestServer({ uploads: { folder: uploadsFolder, idleMs: 1 } });
   const id = await begun(await signIn(), 'gguf', { name: 'a.gguf', sizeBytes: 3 });
   await expect.poll(() => stored(uploadsFolder)).not.toContain(id);
 });
 
-test('there are only so many uploads at once', async () => {
+test('the number of parallel uploads is limited', async () => {
   const uploadsFolder = join(temporaryFolder(), 'uploads');
   const { signIn } = await startTestServer({ uploads: { folder: uploadsFolder, maxParallel: 1 } });
   const page = await signIn();
@@ -277,7 +280,7 @@ test('there are only so many uploads at once', async () => {
   await begun(page, 'gguf', { name: 'a.gguf', sizeBytes: 3 });
 });
 
-test('what an earlier run left is cleared away; what is on its way or handed over stays', async () => {
+test('leftovers from an earlier start are removed; active and completed uploads are kept', async () => {
   const { signIn, uploadsFolder, server } = await startTestServer();
   mkdirSync(join(uploadsFolder, 'old', 'model'), { recursive: true });
   writeFileSync(join(uploadsFolder, 'old', 'model', 'config.json'), '{}');
@@ -292,7 +295,7 @@ test('what an earlier run left is cleared away; what is on its way or handed ove
   expect(readdirSync(uploadsFolder).toSorted()).toEqual([under, done].toSorted());
 });
 
-test('a refused ticket removes the file and says why', async () => {
+test('if no ticket can be issued, the upload is removed and the error reveals no path', async () => {
   const { services } = appDouble(emptyState());
   const { signIn, uploadsFolder } = await startTestServer({
     services: { ...services, issueTicket: () => Promise.reject(new Error('/secret/path')) },
@@ -306,7 +309,7 @@ test('a refused ticket removes the file and says why', async () => {
   expect(stored(uploadsFolder)).toEqual([]);
 });
 
-test('an upload path on the wire that hides a name is no upload', async () => {
+test('a raw PUT with path traversal and no session is refused', async () => {
   const { port } = await startTestServer();
   const head = `Host: 127.0.0.1:${port}\r\nOrigin: http://127.0.0.1:${port}\r\nConnection: close\r\n\r\n`;
   expect(await sendRaw(port, `PUT /upload/../../x HTTP/1.1\r\n${head}`)).toMatch(/^HTTP\/1\.1 4\d\d /);

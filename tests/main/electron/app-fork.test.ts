@@ -29,7 +29,7 @@ function installation(): { readonly fork: Fork; readonly packed: (name: string) 
   };
 }
 
-it('what holds records runs in the enclave’s own program, and its messages arrive as they were', async () => {
+it('the hospital process runs in the dedicated enclave executable, and its messages arrive unchanged', async () => {
   const { fork, packed } = installation();
   const message = {
     zebra: [Number.NaN, -Infinity, 0.1, 2 ** 60],
@@ -45,12 +45,12 @@ it('what holds records runs in the enclave’s own program, and its messages arr
   expect(JSON.stringify(arrived)).toContain(JSON.stringify(message));
 });
 
-it('all others are utility processes, and all where there is no such program', () => {
+it('other modules run as utility processes, and so does everything if the enclave executable is missing', () => {
   const { fork, packed } = installation();
   expect(() => fork({ ...options, modulePath: packed('accelerator.js') })).toThrow('a utility process');
   expect(appFork(utilityFork, join(temporaryFolder(), 'cloister'))).toBe(utilityFork);
 });
 
-it('the installer’s rule names that program', () => {
+it('the installer’s firewall rule names the enclave executable', () => {
   expect(readFileSync('build/installer.nsh', 'utf8')).toContain(`program="$INSTDIR\\${enclaveProgram}"`);
 });

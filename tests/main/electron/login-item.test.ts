@@ -22,7 +22,7 @@ it('writes and removes an autostart file on Linux, in which the path stays one a
   expect(existsSync(file)).toBe(false);
 });
 
-it.each(['win32', 'darwin'] as const)('asks Electron on %s', async (platform) => {
+it.each(['win32', 'darwin'] as const)('uses Electron’s login item settings on %s', async (platform) => {
   const app = appIn(temporaryFolder());
   await setStartAtLogin(app, { platform, execPath: 'cloister', env: {} }, true);
   expect(app.setLoginItemSettings).toHaveBeenCalledWith({ openAtLogin: true });

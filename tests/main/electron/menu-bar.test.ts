@@ -21,17 +21,17 @@ const linux = allItems(menuBar({ ...options, isMac: false }));
 const mac = allItems(menuBar({ ...options, isMac: true }));
 
 describe('the native menu bar', () => {
-  test('has every action of the contract, each with its words', () => {
+  test('has a labelled item for every menu action', () => {
     for (const items of [linux, mac])
       for (const action of menuActions) expect(items.find(({ id }) => id === action)?.label).toMatch(/\S/);
   });
 
-  test('takes no single letter from the text fields', () => {
+  test('has no single-key accelerator, which would interfere with typing', () => {
     const shortcuts = [...linux, ...mac].flatMap(({ accelerator }) => accelerator ?? []);
     expect(shortcuts.filter((shortcut) => shortcut.length === 1)).toEqual([]);
   });
 
-  test('leaves the keys to the page but on macOS, save those that must always work', () => {
+  test('registers accelerators natively on macOS, and on Linux only for Close Window and Quit', () => {
     const registered = linux
       .filter((item) => item.accelerator && item.registerAccelerator !== false)
       .map(({ id }) => id);
@@ -42,7 +42,7 @@ describe('the native menu bar', () => {
     });
   });
 
-  test('knows the developer tools only where they can be opened', () => {
+  test('lists the developer tools only when they are enabled', () => {
     expect(linux.some(({ role }) => role === 'toggleDevTools')).toBe(false);
     expect(
       allItems(menuBar({ ...options, isMac: false, hasDevTools: true })).some(({ role }) => role === 'toggleDevTools'),
@@ -50,7 +50,7 @@ describe('the native menu bar', () => {
   });
 });
 
-describe('the language of native words', () => {
+describe('the language of the native menus', () => {
   test.each([
     ['system', 'de-AT', 'Datei'],
     ['system', 'en-US', 'File'],

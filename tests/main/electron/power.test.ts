@@ -7,7 +7,7 @@ it.each([
   ['window', 'query-session-end', true, { delays: 1, leaves: 1 }],
   ['window', 'query-session-end', false, { delays: 0, leaves: 0 }],
   ['window', 'session-end', false, { delays: 0, leaves: 1 }],
-] as const)('the %s tells of %s, with a run under way: %s', (source, name, hasRun, wanted) => {
+] as const)('handles the %s event %s (run active: %s)', (source, name, hasRun, wanted) => {
   const sources = { monitor: new EventEmitter(), window: new EventEmitter() };
   const seen = { delays: 0, leaves: 0 };
   quitOnSessionEnd({ ...sources, hasActiveRun: () => hasRun, leave: () => void seen.leaves++ });
@@ -15,7 +15,7 @@ it.each([
   expect(seen).toEqual(wanted);
 });
 
-it('holds one blocker for as long as a run is under way', () => {
+it('holds one power-save blocker while a run is active', () => {
   const blocker = { start: vi.fn<() => number>(() => 0), stop: vi.fn<(id: number) => boolean>() };
   const needs = [false, true, true, false, false, true];
   const adjust = awakeWhile(blocker, () => needs.shift() === true);

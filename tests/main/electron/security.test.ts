@@ -42,7 +42,7 @@ describe('requests of the window', () => {
     '',
   ])('refuses %j', (url) => expect(isAllowedRequest(url, false)).toBe(false));
 
-  test('loads the developer tools only where they can be opened', () => {
+  test('loads the developer tools only when they are enabled', () => {
     expect(isAllowedRequest('devtools://devtools/bundled/inspector.html', true)).toBe(true);
   });
 });
@@ -64,10 +64,10 @@ describe('navigation', () => {
   ])('does not go to %s', (url) => expect(isAllowedNavigation(url)).toBe(false));
 });
 
-describe('callers', () => {
+describe('IPC senders', () => {
   const own = { isOwnWindow: true, isMainFrame: true, url: 'cloister://app/index.html#/home' };
 
-  test('the main frame of our window is answered', () => expect(isTrustedSender(own)).toBe(true));
+  test('the main frame of the app’s window is trusted', () => expect(isTrustedSender(own)).toBe(true));
 
   test.each([
     ['another window', { ...own, isOwnWindow: false }],
@@ -79,8 +79,8 @@ describe('callers', () => {
   ])('%s is refused', (_name, sender) => expect(isTrustedSender(sender)).toBe(false));
 });
 
-describe('addresses of the renderer', () => {
-  test('their paths are handed on as they are', () => {
+describe('renderer URLs', () => {
+  test('the path is extracted without decoding it', () => {
     expect(ownPath('cloister://app/assets/index-Ab_1.js')).toBe('/assets/index-Ab_1.js');
     expect(ownPath('cloister://app/..%2fmain.cjs')).toBe('/..%2fmain.cjs');
     expect(ownPath('cloister://app/index.html#/runs')).toBe('/index.html');
@@ -92,11 +92,11 @@ describe('addresses of the renderer', () => {
     'cloister://name@app/index.html',
     'https://app/index.html',
     'file:///index.html',
-  ])('%s is not one', (address) => expect(ownPath(address)).toBeNull());
+  ])('%s is not a renderer URL', (address) => expect(ownPath(address)).toBeNull());
 });
 
-describe('what a page may do', () => {
-  test('copying is allowed to our own page, nothing else to anybody', () => {
+describe('page permissions', () => {
+  test('only the app’s page may write to the clipboard, and other permissions are denied', () => {
     expect(isAllowedPermission('clipboard-sanitized-write', 'cloister://app/index.html')).toBe(true);
     expect(isAllowedPermission('clipboard-sanitized-write', 'cloister://app/')).toBe(true);
     expect(isAllowedPermission('clipboard-sanitized-write', 'https://example.org/')).toBe(false);
@@ -104,7 +104,7 @@ describe('what a page may do', () => {
       expect(isAllowedPermission(permission, 'cloister://app/index.html')).toBe(false);
   });
 
-  test('it may save a chart and its numbers, and nothing that can be run', () => {
+  test('the page may download its own PNG and CSV blobs, but no other type or source', () => {
     const own = 'blob:cloister://app/1234';
     expect(isAllowedDownload(own, 'image/png', 'accuracy.png')).toBe(true);
     expect(isAllowedDownload(own, 'text/csv;charset=utf-8', 'accuracy.csv')).toBe(true);
@@ -116,7 +116,7 @@ describe('what a page may do', () => {
     expect(isAllowedDownload('cloister://app/index.csv', 'text/csv', 'index.csv')).toBe(false);
   });
 
-  test('the content policy starts from nothing and knows no inline code', () => {
+  test('the content security policy denies by default and allows no inline code', () => {
     expect(contentPolicy.startsWith("default-src 'none'; script-src 'self'; ")).toBe(true);
     expect(contentPolicy).not.toMatch(/unsafe|https?:|\*/);
     expect(responseHeaders['content-security-policy']).toBe(contentPolicy);

@@ -26,7 +26,7 @@ describe('the system’s keystore', () => {
     ['Electron 33', atOnce('v11')],
     ['Electron 45', { ...atOnce('v11'), ...later('v11') }],
     ['Electron 46', later('v11')],
-  ])('of %s gives back what it was given, and what the others were given', async (_name, storage) => {
+  ])('of %s decrypts secrets that either the synchronous or the asynchronous API encrypted', async (_name, storage) => {
     const secrets = systemSecrets(storage, 'linux');
     expect(await secrets.isEncrypted()).toBe(true);
     for (const other of [atOnce('v11'), later('v11')]) {
@@ -36,21 +36,24 @@ describe('the system’s keystore', () => {
     }
   });
 
-  it.each([atOnce('v10'), later('v10')])('that encrypts with a key that everybody knows is none', async (storage) => {
-    const secrets = systemSecrets(storage, 'linux');
-    expect(await secrets.isEncrypted()).toBe(false);
-    expect(await secrets.reveal(await secrets.protect('hf_token'))).toBe('hf_token');
-    expect(await systemSecrets(storage, 'darwin').isEncrypted()).toBe(true);
-  });
+  it.each([atOnce('v10'), later('v10')])(
+    'does not count as encryption on Linux if it uses the hard-coded fallback key',
+    async (storage) => {
+      const secrets = systemSecrets(storage, 'linux');
+      expect(await secrets.isEncrypted()).toBe(false);
+      expect(await secrets.reveal(await secrets.protect('hf_token'))).toBe('hf_token');
+      expect(await systemSecrets(storage, 'darwin').isEncrypted()).toBe(true);
+    },
+  );
 
-  it('that fails is none', async () => {
+  it('does not count as encryption if it fails or is missing', async () => {
     const broken = { ...later('v11'), encryptStringAsync: () => Promise.reject(new Error('locked')) };
     expect(await systemSecrets(broken, 'linux').isEncrypted()).toBe(false);
     expect(await systemSecrets({}, 'linux').isEncrypted()).toBe(false);
   });
 });
 
-it('a dialog opens where its kind was used last, and nowhere in particular at first', async () => {
+it('a file dialog opens in the last folder used for its purpose, and has no default folder at first', async () => {
   const show = vi.fn(async (_options: { defaultPath?: string }) => ({
     canceled: false,
     filePaths: ['/data/ward/notes.csv'],
@@ -69,7 +72,7 @@ it('a dialog opens where its kind was used last, and nowhere in particular at fi
   ]);
 });
 
-it('a server that asks who connects gets no certificate', () => {
+it('a server that requests a client certificate gets none', () => {
   const app = new EventEmitter();
   refuseClientCertificates(app);
   const event = { preventDefault: vi.fn<() => void>() };

@@ -27,7 +27,7 @@ describe('where the window opens', () => {
     });
   });
 
-  test('where it was, maximised as it was', () => {
+  test('at its saved position, and maximised if it was before', () => {
     const bounds = { x: 1500, y: 100, width: 1400, height: 900 };
     expect(placeWindow(saved(bounds, [laptop, monitor], true), [monitor, laptop])).toEqual({
       bounds,
@@ -35,17 +35,17 @@ describe('where the window opens', () => {
     });
   });
 
-  test('in the middle again with displays it never saw', () => {
+  test('centred again on an unknown set of displays', () => {
     const places = saved({ x: 1500, y: 100, width: 1400, height: 900 }, [laptop, monitor]);
     expect(placeWindow(places, [laptop]).bounds?.x).toBe(80);
   });
 
-  test('a place that no display shows is brought back', () => {
+  test('an off-screen position is moved onto a display', () => {
     const places = saved({ x: -9000, y: 50_000, width: 1200, height: 800 }, [laptop]);
     expect(placeWindow(places, [laptop]).bounds).toEqual({ x: 0, y: 100, width: 1200, height: 800 });
   });
 
-  test('a display smaller than the window gets a window of its own size', () => {
+  test('the window shrinks to fit a smaller display', () => {
     const small: Display = { workArea: { x: 0, y: 0, width: 1000, height: 600 }, scaleFactor: 1 };
     expect(placeWindow(none, [small]).bounds).toEqual(small.workArea);
   });
@@ -76,13 +76,13 @@ describe('where the window opens', () => {
   });
 });
 
-describe('what is kept', () => {
-  test('a set of displays is the same in any order', () => {
+describe('saved window positions', () => {
+  test('the key of a set of displays does not depend on their order', () => {
     expect(displaysKey([laptop, monitor])).toBe(displaysKey([monitor, laptop]));
     expect(displaysKey([laptop])).not.toBe(displaysKey([monitor]));
   });
 
-  test('the oldest sets of displays are forgotten, the last stays', () => {
+  test('only the 12 most recent sets of displays are kept', () => {
     const place = { bounds: { x: 0, y: 0, width: 1280, height: 832 }, isMaximised: false };
     const keys = Array.from({ length: 40 }, (_, index) => `set-${index}`);
     const all = keys.reduce((places, key) => rememberPlace(places, key, place), none);

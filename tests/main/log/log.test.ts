@@ -15,7 +15,7 @@ it.each([
   ['from jane.doe@hospital.example', 'jane.doe'],
   [`row "${'The patient presented with chest pain. '.repeat(2)}"`, 'patient'],
   ['digest 8d95ea743946607fd0925060b8584fb0a16a5d73', '8d95ea74'],
-])('takes out what should not be there: %s', (text, planted) => {
+])('redacts sensitive text: %s', (text, planted) => {
   expect(redact(text)).not.toContain(planted);
 });
 
@@ -25,7 +25,7 @@ it('leaves events, codes and counts alone', () => {
   );
 });
 
-it('writes lines to a file, never the message of a bug', async () => {
+it('writes events to a file, and omits the message of an unexpected error', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-log-'));
   try {
     const log = await openLog(folder);
@@ -48,11 +48,11 @@ it.each([
   [String.raw`opened C:\Users\Jane Doe\planted notes\row.csv`, 'planted'],
   ['opened /home/jane doe/planted notes/row.csv', 'planted'],
   [`key ${'QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVo'.repeat(2)}==`, 'QUJD'],
-])('takes out what is hidden better: %s', (text, planted) => {
+])('redacts sensitive text that is harder to detect: %s', (text, planted) => {
   expect(redact(text)).not.toContain(planted);
 });
 
-it('makes one bounded line of anything, quickly', () => {
+it('joins the text into one line of at most 500 characters, even for very long input', () => {
   expect(redact('call-failed code=a\n[error] planted line')).toBe('call-failed code=a [error] planted line');
   for (const text of ['/'.repeat(1e6), '/a'.repeat(5e5), '"'.repeat(1e6), 'a@'.repeat(5e5), 'a.'.repeat(5e5)])
     expect(redact(text).length).toBeLessThanOrEqual(500);

@@ -13,7 +13,7 @@ async function opened(folder: string, maxBytes = 5_000_000) {
 }
 const objects = (log: ActivityLog): string[] => log.entries.map(({ object }) => object);
 
-it('entries are told, kept over restarts, and readable by their owner only', async () => {
+it('entries are sent to the listener, survive a restart, and are readable only by their owner', async () => {
   const folder = temporaryFolder();
   const { log, told } = await opened(folder);
   log.add('model-added', 'a');
@@ -31,7 +31,7 @@ it('entries are told, kept over restarts, and readable by their owner only', asy
   expectOwnerOnly(join(folder, 'activity.jsonl'));
 });
 
-it('an entry after a torn line is not lost with it', async () => {
+it('an entry written after a truncated line is not lost', async () => {
   const folder = temporaryFolder();
   const first = (await opened(folder)).log;
   first.add('model-added', 'a');
@@ -43,7 +43,7 @@ it('an entry after a torn line is not lost with it', async () => {
   expect(objects((await opened(folder)).log)).toEqual(['a', 'b']);
 });
 
-it('a large file makes way for a new one, and the newest entries of both are shown', async () => {
+it('a large file is rotated, and the newest entries are still read back', async () => {
   const folder = temporaryFolder();
   const { log } = await opened(folder, 400);
   for (let number = 0; number < 12; number++) log.add('settings-changed', `setting ${number}`);
@@ -55,7 +55,7 @@ it('a large file makes way for a new one, and the newest entries of both are sho
   expect(shown).toEqual(objects(log).slice(-shown.length));
 });
 
-it('only the newest two thousand are kept at hand, however large the file is', async () => {
+it('only the newest 2,000 entries are kept in memory, however large the file is', async () => {
   const folder = temporaryFolder();
   const line = (number: number): string =>
     JSON.stringify({ atMs: number, kind: 'model-added', object: `m${number}`, outcome: 'done', code: '' });
@@ -68,7 +68,7 @@ it('only the newest two thousand are kept at hand, however large the file is', a
   await log.flush();
 });
 
-it('a list that cannot be written stops nobody', async () => {
+it('a write failure does not throw, and the listener still gets the entry', async () => {
   const folder = temporaryFolder();
   const { log, told } = await opened(folder);
   // A folder stands where the file should be.

@@ -55,13 +55,13 @@ async function open(behaviour = 'works', change: Partial<Shell> = {}, keptHome?:
 }
 
 describe('the enclave', () => {
-  it('is waited for by calls made while it starts', async () => {
+  it('answers calls made during its start-up once it is ready', async () => {
     const { api, statuses } = await open();
     expect(await api.runs.list()).toEqual([]);
     expect(statuses.at(-1)).toMatchObject({ state: 'ready', restarts: 0 });
   });
 
-  it('is heard by the window while it answers a file', async () => {
+  it('reports progress to the window while it makes predictions for a file', async () => {
     const { services, api, home } = await open();
     const { ticket } = await services.issueTicket(home, false);
     const told: unknown[] = [];
@@ -79,7 +79,7 @@ describe('the enclave', () => {
     expect(await api.models.prediction()).toEqual(told.at(-1));
   });
 
-  it('is started again after it was killed, and the activity says so', async () => {
+  it('is restarted after it was killed, and the activity log records it', async () => {
     const { api } = await open();
     await api.runs.list();
     const { processId } = await api.enclave.status();
@@ -96,7 +96,7 @@ describe('the enclave', () => {
     });
   });
 
-  it('that keeps ending is left alone, until a person starts it again', async () => {
+  it('stays down after repeated crashes, until the user restarts it', async () => {
     const { api } = await open('dies-at-start');
     await vi.waitFor(async () => expect((await api.enclave.status()).state).toBe('failed'), 30_000);
     await expect(api.runs.list()).rejects.toMatchObject({ code: 'enclave-crashing' });
@@ -104,13 +104,13 @@ describe('the enclave', () => {
     await vi.waitFor(async () => expect((await api.enclave.status()).state).not.toBe('failed'), 10_000);
   });
 
-  it('that refuses to serve is asked no second time, and calls say why', async () => {
+  it('is not restarted if it refuses to start, and calls fail with the reason', async () => {
     const { api } = await open('refuses');
     await expect(api.runs.list()).rejects.toMatchObject({ code: 'data-folder-in-use' });
     expect(await api.enclave.status()).toMatchObject({ state: 'failed', restarts: 0 });
   });
 
-  it('is gone when the services are disposed of', async () => {
+  it('exits when the services are disposed of', async () => {
     const { api, services } = await open();
     await api.runs.list();
     const { processId } = await api.enclave.status();
@@ -121,7 +121,7 @@ describe('the enclave', () => {
 });
 
 describe('settings', () => {
-  it('are kept, told to listeners and checked', async () => {
+  it('are saved, sent to listeners and validated', async () => {
     const { api, services, home } = await open();
     const heard: string[] = [];
     services.onSettings(({ theme }) => heard.push(theme));
@@ -132,7 +132,7 @@ describe('settings', () => {
     expect(reply).toMatchObject({ ok: false, code: 'call-invalid' });
   });
 
-  it('that cannot be read are put aside, and the defaults serve', async () => {
+  it('fall back to the defaults if the file is damaged, which is kept as .damaged', async () => {
     const parent = await mkdtemp(join(tmpdir(), 'cloister-services-'));
     const app = join(parent, 'works', 'app');
     await mkdir(app, { recursive: true });
@@ -142,7 +142,7 @@ describe('settings', () => {
     expect(await readFile(join(app, 'settings.json.damaged'), 'utf8')).toBe('{"theme": 7');
   });
 
-  it('never hold the token of the hub, and nothing tells it', async () => {
+  it('keep the hub token in a separate owner-only file, and do not return it', async () => {
     const { api, home } = await open();
     await api.settings.setHubToken({ token: 'hf_planted_0123456789' });
     expect(await api.settings.get()).toMatchObject({ hasHubToken: true, isTokenEncrypted: false });
@@ -156,7 +156,7 @@ describe('settings', () => {
 });
 
 describe('files', () => {
-  it('are known to the page by a ticket that is good for one use', async () => {
+  it('are identified to the page by a single-use ticket', async () => {
     const { api, services, home } = await open();
     const path = join(home, 'model.gguf');
     await writeFile(path, 'GGUF');
@@ -171,14 +171,14 @@ describe('files', () => {
     await expect(api.models.add({ ticket: path, name: null })).rejects.toMatchObject({ code: 'ticket-unknown' });
   });
 
-  it('that are gone get no ticket', async () => {
+  it('that do not exist get no ticket', async () => {
     const { services, home } = await open();
     await expect(services.issueTicket(join(home, 'none'), false)).rejects.toMatchObject({ code: 'ticket-unknown' });
   });
 });
 
 describe('the hub', () => {
-  it('is counted as it is asked, and what went wrong is a code', async () => {
+  it('has its traffic counted, and its failures reported with an error code', async () => {
     const fetch = async (): Promise<Response> => new Response('{}', { status: 404, headers: { 'x-some': 'header' } });
     const { api } = await open('works', { fetch });
     await api.models.addFromHub({ repo: 'org/name', revision: 'main', file: null, name: null });
@@ -196,7 +196,7 @@ describe('the hub', () => {
   });
 });
 
-it('activity is kept over restarts, without the line that a crash tore', async () => {
+it('the activity log survives a restart, without a line that a crash truncated', async () => {
   const parent = await mkdtemp(join(tmpdir(), 'cloister-services-'));
   const app = join(parent, 'works', 'app');
   await mkdir(app, { recursive: true });
@@ -207,7 +207,7 @@ it('activity is kept over restarts, without the line that a crash tore', async (
   expect(kinds).toEqual(['model-added', 'app-started']);
 });
 
-it('an export without a printer is refused in words', async () => {
+it('a PDF export is refused if the shell cannot print to PDF', async () => {
   const { api } = await open();
   await expect(api.runs.exportReport({ id: '2026-01-01-0000-0000', format: 'pdf' })).rejects.toMatchObject({
     code: 'option-invalid',

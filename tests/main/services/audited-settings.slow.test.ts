@@ -25,7 +25,7 @@ async function open() {
   return { home, api: createClient(appContract, { call: services.dispatch }) };
 }
 
-it('settings that decide whom this computer talks to are in the audit log before they hold; a secret only as there or not', async () => {
+it('hub settings are written to the audit log before they take effect, and the token is logged only as set or not', async () => {
   const { api, home } = await open();
   await api.settings.change({ theme: 'dark', hubMirror: 'https://models.example.org/hub/' });
   await api.settings.change({ hubMirror: 'https://models.example.org/hub/' });

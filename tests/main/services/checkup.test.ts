@@ -48,7 +48,7 @@ describe('without a server', () => {
     [[], 'no-server'],
     [new Error('the studies are damaged'), 'studies-unread'],
     [['no address'], 'server-address'],
-  ] as const)('%j: nothing is asked, and each line says why', async (addresses, cause) => {
+  ] as const)('%j: the network checks are skipped, each with the reason', async (addresses, cause) => {
     setProxies({ HTTPS_PROXY: 'http://anna:s3cret@127.0.0.1:1' });
     const { lines } = await checkup(addresses);
     expect(lines.map(({ id }) => id)).toEqual(['keystore', ...networkIds]);
@@ -57,7 +57,7 @@ describe('without a server', () => {
 });
 
 describe('a server of a study', () => {
-  it('that is well is asked once, for its health, though two studies have it', async () => {
+  it('that is healthy gets one health request, even if two studies use it', async () => {
     setProxies({});
     const asked: (string | undefined)[] = [];
     const answer = healthy();
@@ -79,7 +79,7 @@ describe('a server of a study', () => {
     expect(one('clock')).toMatchObject({ verdict: 'proved', cause: 'agrees', args: { host, limitMs: minuteMs } });
   });
 
-  it('whose time is 10 minutes off is told with the side and the limit', async () => {
+  it('whose clock is 10 minutes off fails the clock check, with the direction and the limit', async () => {
     setProxies({});
     const behind = await checkup([`ws://127.0.0.1:${await startHttp(healthy(10 * minuteMs))}`]);
     expect(behind.one('clock')).toMatchObject({ verdict: 'failed', cause: 'behind', args: { limitMs: minuteMs } });
@@ -88,7 +88,7 @@ describe('a server of a study', () => {
     expect(ahead.one('clock')).toMatchObject({ verdict: 'failed', cause: 'ahead' });
   });
 
-  it('that does not run is told from one whose name is not known, and from one that says nothing', async () => {
+  it('that refuses the connection is distinguished from one that times out', async () => {
     setProxies({});
     const host = `127.0.0.1:${await refusingPort()}`;
     const refused = await checkup([`ws://${host}`]);
@@ -103,7 +103,7 @@ describe('a server of a study', () => {
     expect(silent.one('server')).toMatchObject({ verdict: 'failed', cause: 'no-answer', args: { code: 'TIMEOUT' } });
   });
 
-  it('with a certificate that nobody knows names who signed; its clock is still read', async () => {
+  it('with an untrusted certificate fails the TLS check, which names the issuer; its clock is still checked', async () => {
     setProxies({});
     vi.stubEnv('NODE_EXTRA_CA_CERTS', undefined);
     const host = `localhost:${await startTls('server.pem', healthy())}`;
@@ -121,14 +121,14 @@ describe('a server of a study', () => {
     [502, 'failed', 'cannot-serve', { status: 502 }],
     [404, 'caution', 'answered', { status: 404 }],
     [200, 'caution', 'stranger', {}],
-  ] as const)('that answers %i is %s', async (status, verdict, cause, args) => {
+  ] as const)('that responds with status %i gets the verdict %s', async (status, verdict, cause, args) => {
     setProxies({});
     const port = await startHttp((_request, response) => void response.writeHead(status).end('<html>'));
     const { one } = await checkup([`ws://127.0.0.1:${port}`]);
     expect(one('server')).toEqual({ id: 'server', verdict, cause, args: { host: `127.0.0.1:${port}`, ...args } });
   });
 
-  it('has lines of its own beside those of another', async () => {
+  it('gets its own results when several servers are checked', async () => {
     setProxies({});
     const [up, down] = [await startHttp(healthy()), await refusingPort()];
     const { all } = await checkup([`ws://127.0.0.1:${up}`, `ws://127.0.0.1:${down}`, 'no address']);
@@ -143,7 +143,7 @@ describe('a server of a study', () => {
 });
 
 describe('a proxy', () => {
-  it('of the environment is gone through, and shown without its credentials', async () => {
+  it('from the environment is used, and shown without its credentials', async () => {
     const proxy = await startProxy();
     setProxies({ HTTP_PROXY: `http://anna:s3cret@127.0.0.1:${proxy.port}` });
     const port = await startHttp(healthy());
@@ -158,7 +158,7 @@ describe('a proxy', () => {
     expect(JSON.stringify(lines)).not.toMatch(/anna|s3cret/);
   });
 
-  it('of the system counts where the shell asks it, and not the environment', async () => {
+  it('from the system settings takes precedence over the environment if the shell can look it up', async () => {
     const proxy = await startProxy();
     setProxies({ HTTP_PROXY: 'http://127.0.0.1:1' });
     const port = await startHttp(healthy());
@@ -183,7 +183,7 @@ describe('a proxy', () => {
     expect(silent.one('server')).toMatchObject({ verdict: 'proved' });
   });
 
-  it('that cannot be used keeps the server from being asked, and that is said', async () => {
+  it('that is unusable fails its check, and the server is reported as not checked', async () => {
     setProxies({ HTTP_PROXY: 'socks5://anna:s3cret@127.0.0.1:1' });
     const { lines, one } = await checkup(['ws://127.0.0.1:1']);
     expect(one('proxy')).toMatchObject({ verdict: 'failed', cause: 'no-http' });
@@ -199,7 +199,7 @@ describe('a proxy', () => {
     ['407 Authentication Required\r\nProxy-Authenticate: NTLM', 'proxy-password', 407],
     ['403 Forbidden', 'proxy-refuses', 403],
     ['503 Service Unavailable', 'proxy-failed', 503],
-  ])('that answers %j is the cause', async (refusal, cause, status) => {
+  ])('that responds with %j is reported as the cause of the failure', async (refusal, cause, status) => {
     const proxy = await startProxy(refusal);
     setProxies({ HTTPS_PROXY: `http://anna:s3cret@127.0.0.1:${proxy.port}` });
     const { lines, one } = await checkup(['wss://study.example.org:7443']);

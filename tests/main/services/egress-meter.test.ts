@@ -24,7 +24,7 @@ async function serverOf(body: Buffer): Promise<{ readonly url: string; readonly 
 
 const hubOf = ({ sinceLaunch }: Egress) => sinceLaunch.find(({ kind }) => kind === 'hub');
 
-it('nothing has crossed before anything was asked', () => {
+it('reports no traffic before the first request', () => {
   const { egress } = new EgressMeter(() => {});
   expect(egress.lastAtMs).toBe(null);
   expect(egress.destinations).toEqual([]);
@@ -33,7 +33,7 @@ it('nothing has crossed before anything was asked', () => {
   );
 });
 
-it('counts connections, what goes out and what comes in, by class and host', async () => {
+it('counts connections and bytes sent and received by kind of traffic, and records the host', async () => {
   const { url, received } = await serverOf(Buffer.alloc(100_000, 7));
   const told: Egress[] = [];
   const meter = new EgressMeter((egress) => told.push(egress));
@@ -50,7 +50,7 @@ it('counts connections, what goes out and what comes in, by class and host', asy
   await vi.waitFor(() => expect(told.at(-1)).toEqual(meter.egress), 5000);
 });
 
-it('a body that is read as it comes is counted as it comes', async () => {
+it('a streamed body is counted as it is read', async () => {
   const { url } = await serverOf(Buffer.alloc(3_000_000, 7));
   const meter = new EgressMeter(() => {});
   const { body, status, ok } = await meter.counted(fetch, 'hub')(url);
@@ -63,7 +63,7 @@ it('a body that is read as it comes is counted as it comes', async () => {
   await reader?.cancel();
 });
 
-it('a request that fails is counted as if it had gone out', async () => {
+it('a failed request still counts as a connection to its host', async () => {
   const meter = new EgressMeter(() => {});
   const counted = meter.counted(() => Promise.reject(new TypeError('offline')), 'hub');
   await expect(counted('https://hub.example/model')).rejects.toThrow('offline');
@@ -71,7 +71,7 @@ it('a request that fails is counted as if it had gone out', async () => {
   expect(meter.egress.destinations).toEqual(['hub.example']);
 });
 
-it('news is told five times a second at most, and not after the end', async () => {
+it('updates are batched, and none is sent after dispose', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   let told = 0;

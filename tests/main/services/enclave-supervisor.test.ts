@@ -43,8 +43,8 @@ function supervised() {
   return { supervisor, forks, states, ends, delays, pass, settle };
 }
 
-describe('an enclave that ends by itself', () => {
-  it('is started again, later each time, and left alone when it keeps ending', async () => {
+describe('an enclave that crashes', () => {
+  it('is restarted with exponential backoff, and stays down after repeated crashes', async () => {
     const { supervisor, forks, states, ends, delays, pass } = supervised();
     await supervisor.start();
     for (let crash = 0; crash < 6; crash++) {
@@ -59,7 +59,7 @@ describe('an enclave that ends by itself', () => {
     await expect(supervisor.client.runs.list()).rejects.toMatchObject({ code: 'enclave-crashing' });
   });
 
-  it('once in a while is never given up', async () => {
+  it('only occasionally is always restarted', async () => {
     const { supervisor, forks, delays, pass } = supervised();
     await supervisor.start();
     for (let crash = 0; crash < 20; crash++) {
@@ -71,7 +71,7 @@ describe('an enclave that ends by itself', () => {
     expect(supervisor.status).toMatchObject({ state: 'ready', restarts: 20 });
   });
 
-  it('before its first answer is given up however long each try takes', async () => {
+  it('repeatedly before its first reply is marked as failed, however long each attempt takes', async () => {
     const { supervisor, forks, pass } = supervised();
     forks.prepare = (process) => (process.reply = null);
     void supervisor.start();
@@ -86,7 +86,7 @@ describe('an enclave that ends by itself', () => {
 });
 
 describe('calls', () => {
-  it('made while it starts again wait for it', async () => {
+  it('made during a restart wait for the enclave', async () => {
     const { supervisor, forks, pass, settle } = supervised();
     await supervisor.start();
     forks.last().exit();
@@ -97,7 +97,7 @@ describe('calls', () => {
     expect(await hello).toEqual({ version: '0', processId: 1 });
   });
 
-  it('do not wait for ever', async () => {
+  it('time out if the enclave never becomes ready', async () => {
     const { supervisor, forks, pass } = supervised();
     forks.prepare = (process) => (process.reply = null);
     void supervisor.start();
@@ -106,7 +106,7 @@ describe('calls', () => {
     expect(await call).toMatchObject({ code: 'enclave-launch-failed' });
   });
 
-  it('that wait when it is ended are refused at once', async () => {
+  it('that are waiting are rejected at once when the supervisor stops', async () => {
     const { supervisor, forks } = supervised();
     await supervisor.start();
     forks.last().exit();
@@ -116,8 +116,8 @@ describe('calls', () => {
   });
 });
 
-describe('a restart that a person asks for', () => {
-  it('is possible after it was given up, and calls wait for it', async () => {
+describe('a manual restart', () => {
+  it('works after the supervisor has given up, and calls wait for it', async () => {
     const { supervisor, forks, states, delays, pass } = supervised();
     await supervisor.start();
     for (let crash = 0; crash < 6; crash++) {
@@ -131,7 +131,7 @@ describe('a restart that a person asks for', () => {
     expect(supervisor.status.state).toBe('ready');
   });
 
-  it('of one that works ends it in order and takes no crash from it', async () => {
+  it('shuts a healthy enclave down gracefully, and does not count as a crash', async () => {
     const { supervisor, forks, ends } = supervised();
     await supervisor.start();
     const [first] = forks.processes;
@@ -141,7 +141,7 @@ describe('a restart that a person asks for', () => {
     expect(supervisor.status).toMatchObject({ state: 'ready', processId: 1002, restarts: 1 });
   });
 
-  it('while a retry is awaited makes one process, not two', async () => {
+  it('during a pending automatic restart starts one process, not two', async () => {
     const { supervisor, forks, pass } = supervised();
     await supervisor.start();
     forks.last().exit();
@@ -152,7 +152,7 @@ describe('a restart that a person asks for', () => {
   });
 });
 
-it('one that refuses to serve is not asked again, and calls say why', async () => {
+it('an enclave that refuses to start is not restarted, and calls fail with the reason', async () => {
   const { supervisor, forks, pass } = supervised();
   forks.prepare = (process) => (process.reply = { ok: false, code: 'data-folder-in-use', detail: 'In use.' });
   await supervisor.start();
@@ -161,7 +161,7 @@ it('one that refuses to serve is not asked again, and calls say why', async () =
   await expect(supervisor.client.runs.list()).rejects.toMatchObject({ code: 'data-folder-in-use', message: 'In use.' });
 });
 
-it('once ended it stays ended', async () => {
+it('a stopped supervisor starts no new process', async () => {
   const { supervisor, forks, states, pass } = supervised();
   await supervisor.start();
   forks.last().exit();

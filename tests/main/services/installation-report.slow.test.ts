@@ -29,7 +29,7 @@ async function report(enclaveModule: string, more: { server?: URL; hasSimulation
   return { passed, states: Object.fromEntries(checks.map(({ id, state }) => [id, state])), checks };
 }
 
-it('an installation that is whole passes: engine, roots of trust, a test document, keystore, data folder, a run', async () => {
+it('a complete installation passes: engine, roots of trust, test evidence, keystore, data folder and a simulation', async () => {
   setProxies({});
   const { passed, states, checks } = await report(enclave, { hasSimulation: true });
   expect(passed).toBe(true);
@@ -45,7 +45,7 @@ it('a server that does not answer fails the report', async () => {
   expect(states).not.toHaveProperty('simulation');
 });
 
-it('an isolated process that does not start fails what it was to look at, and the rest is still said', async () => {
+it('if the isolated process does not start, its checks fail and the other checks are still reported', async () => {
   setProxies({});
   const broken = join(temporaryFolder(), 'enclave.mjs');
   writeFileSync(broken, 'process.exit(3);');

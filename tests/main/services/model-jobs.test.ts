@@ -58,7 +58,7 @@ const takes = async (): Promise<{ readonly name: string }> => ({ name: 'added' }
 const stateOf = (jobs: ModelJobs, id: string): string | undefined => jobs.jobs.find((job) => job.id === id)?.state;
 
 describe('a model from a hub', () => {
-  it('is downloaded, given to the enclave for good, and its download is cleared away', async () => {
+  it('is downloaded and handed over to the enclave, and the download folder is cleaned up', async () => {
     const hub = await startTestHub(modelFiles);
     const given: AddInput[] = [];
     const { jobs, downloads, told, ended, answered } = jobsOver(async (input) => {
@@ -78,7 +78,7 @@ describe('a model from a hub', () => {
     expect(await readdir(downloads)).toEqual([]);
   });
 
-  it('asked for twice is one job, until it has ended', async () => {
+  it('that is requested twice shares one job until that job ends', async () => {
     const hub = await startTestHub(modelFiles);
     const { jobs, ended } = jobsOver(takes);
     const id = jobs.addFromHub(choice(hub.url));
@@ -89,7 +89,7 @@ describe('a model from a hub', () => {
     await jobs.settled();
   });
 
-  it('goes on with a partial download after the program was started again', async () => {
+  it('resumes a partial download after a restart', async () => {
     const hub = await startTestHub(modelFiles, { holds: 'model.safetensors' });
     const first = jobsOver(takes);
     const id = first.jobs.addFromHub(choice(hub.url));
@@ -114,7 +114,7 @@ describe('a model from a hub', () => {
     expect(ranges.some((range) => typeof range === 'string' && !range.startsWith('bytes=0-'))).toBe(true);
   });
 
-  it('that cannot be reached has failed, and nobody says that the hub answered', async () => {
+  it('fails with hub-offline if the hub is unreachable, and no hub response is recorded', async () => {
     const { jobs, ended, answered } = jobsOver(takes);
     jobs.addFromHub(choice(`http://127.0.0.1:${await refusingPort()}`));
     await jobs.settled();
@@ -122,13 +122,13 @@ describe('a model from a hub', () => {
     expect(answered).toEqual([]);
   });
 
-  it('whose name is none is refused before anything is asked', () => {
+  it('with an invalid repository name is refused before a job is created', () => {
     const { jobs } = jobsOver(takes);
     expect(() => jobs.addFromHub(choice('https://huggingface.co', { repo: '../../etc' }))).toThrow(Failure);
     expect(jobs.jobs).toEqual([]);
   });
 
-  it('that other programs have downloaded is taken from their cache, which stays as it is', async () => {
+  it('is taken from the Hugging Face cache without contacting the hub or taking ownership of the files', async () => {
     const commit = 'a'.repeat(40);
     const model = join(temporaryFolder(), 'models--org--name');
     const snapshot = join(model, 'snapshots', commit);
@@ -148,7 +148,7 @@ describe('a model from a hub', () => {
     expect(answered).toEqual([]);
   });
 
-  it('that can never be used is refused before its weights come, and nothing of it is left', async () => {
+  it('of an unsupported type is refused before its weights are downloaded, and leaves no files', async () => {
     const hub = await startTestHub({ ...modelFiles, 'config.json': '{"model_type":"t5"}' });
     const { jobs, downloads, ended } = jobsOver(takes);
     jobs.addFromHub(choice(hub.url));
@@ -158,7 +158,7 @@ describe('a model from a hub', () => {
     expect(await readdir(downloads)).toEqual([]);
   });
 
-  it('that the enclave refuses says why, without naming a folder', async () => {
+  it('that the enclave refuses fails with the enclave’s error code, without the download path', async () => {
     const hub = await startTestHub(modelFiles);
     const { jobs, ended, downloads } = jobsOver(async ({ path }) => {
       throw new Failure('model-corrupt', `The file ${path} ends early.`);
@@ -171,7 +171,7 @@ describe('a model from a hub', () => {
 });
 
 describe('a model from a file', () => {
-  it('that was uploaded is removed when it was refused, and one of the person is not', async () => {
+  it('that is refused is deleted if it was an upload, but not if it is the user’s own file', async () => {
     const { jobs, downloads, ended } = jobsOver(async () => {
       throw new Failure('model-unsupported', 'It is no model.');
     });
@@ -184,7 +184,7 @@ describe('a model from a file', () => {
     expect(paths.map((path) => existsSync(path))).toEqual([false, true]);
   });
 
-  it('is told as the enclave tells it, but not how it ended before it did', async () => {
+  it('relays the enclave’s progress, throttled, and is marked as done only when the call returns', async () => {
     let finish = (): void => {};
     const { jobs, told } = jobsOver(() => new Promise((resolve) => (finish = () => resolve({ name: 'added' }))));
     const id = jobs.addFile({ path: '/model.gguf', isOwned: false, fileName: 'model.gguf' }, null);
@@ -207,7 +207,7 @@ describe('a model from a file', () => {
 });
 
 describe('a job', () => {
-  it('that is cancelled says so, here and in the enclave', async () => {
+  it('that is cancelled is also cancelled in the enclave, and ends without a failure', async () => {
     let refuse = (): void => {};
     const stopped = new Failure('cancelled', 'Adding the model was cancelled.');
     const { jobs, ended, cancelled } = jobsOver(() => new Promise((_, reject) => (refuse = () => reject(stopped))));
@@ -220,7 +220,7 @@ describe('a job', () => {
     expect(ended).toMatchObject([{ id, state: 'cancelled', failure: null }]);
   });
 
-  it('is put away once it has ended, not before', async () => {
+  it('can be dismissed only after it has ended', async () => {
     let finish = (): void => {};
     const { jobs } = jobsOver(() => new Promise((resolve) => (finish = () => resolve({ name: 'added' }))));
     const id = jobs.addFile({ path: '/model.gguf', isOwned: false, fileName: 'model.gguf' }, null);
@@ -232,7 +232,7 @@ describe('a job', () => {
     expect(jobs.jobs).toEqual([]);
   });
 
-  it('that ended long ago makes way', async () => {
+  it('that has ended is dropped from the list when there are too many newer ones', async () => {
     const { jobs } = jobsOver(takes);
     for (let number = 0; number < 30; number++) {
       jobs.addFile({ path: '/model.gguf', isOwned: false, fileName: `${number}.gguf` }, null);

@@ -43,7 +43,7 @@ it('creates each party’s folder without keeping a pad, and a hospital only has
   expect(logged.map(({ object }) => object)).toEqual(['koln', 'koln']);
 });
 
-it('moves the readable sides that release 0.4.0 kept into the operator’s folder', async () => {
+it('moves the server’s halves of pad books, which release 0.4.0 kept readable, into the operator’s folder', async () => {
   const { api, id, kept, exportsFolder } = await padStudy();
   await mkdir(kept);
   const sides = { a: join(temporaryFolder(), 'a'), b: join(kept, 'koln') };

@@ -18,7 +18,7 @@ import { studyForm } from '../../support/study-form.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { planRun } from '../../support/planned-run.ts';
 
-it('shows how the study stands, steers it, invites, and keeps its result when the server is gone', async () => {
+it('shows a study’s status, invites hospitals, continues without one, and keeps the result after the server stops', async () => {
   const study = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch', 'cedar'], rounds: 1 });
   const server = await startServer({ ...study, state: join(study.folder, 'state') });
   onTestFinished(async () => void (await server.end('SIGKILL')));
@@ -73,7 +73,7 @@ it('shows how the study stands, steers it, invites, and keeps its result when th
   expect([await office.list(), await knownOffices(home)]).toEqual([[], []]);
 });
 
-it('makes a study of a form, and is its server whenever the app is open', async () => {
+it('creates a study from the form, and runs its server whenever the app is open', async () => {
   const other = createServer().listen(0, '127.0.0.1');
   await once(other, 'listening');
   const address = other.address();

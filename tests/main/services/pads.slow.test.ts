@@ -46,7 +46,7 @@ async function open() {
   return { home, drive, folders, id, services, api, choose, entries };
 }
 
-it('a pad book is added by a ticket and forgotten by its id, and its place never crosses', async () => {
+it('a pad book is added by ticket and forgotten by ID, and its path is never sent to the page', async () => {
   const { api, choose, folders, id, drive, entries } = await open();
   expect(await choose(null)).toBeNull();
   const chosen = await choose(folders.a);
@@ -63,7 +63,7 @@ it('a pad book is added by a ticket and forgotten by its id, and its place never
   expect(JSON.stringify([chosen, list, await api.app.activity()])).not.toContain(drive);
 });
 
-it('a folder without a pad book is refused with what to do', async () => {
+it('a folder without a pad book is refused with advice', async () => {
   const { api, choose, drive, entries } = await open();
   const chosen = await choose(drive);
   await expect(api.pads.add({ ticket: chosen?.ticket ?? '' })).rejects.toMatchObject({
@@ -74,7 +74,7 @@ it('a folder without a pad book is refused with what to do', async () => {
   expect(await entries()).toMatchObject([['pad-added', chosen?.fileName, 'failed', 'pad-unusable']]);
 });
 
-it('what was uploaded is a copy: it is refused and removed', async () => {
+it('an uploaded pad book is refused and deleted, because it is a copy', async () => {
   const { api, services, home } = await open();
   const uploaded = join(home, 'uploads', 'study-a');
   await mkdir(join(home, 'uploads'));

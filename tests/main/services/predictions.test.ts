@@ -8,7 +8,7 @@ import { Tickets } from '../../../src-main/services/tickets.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { predicted } from '../../support/tried-models.ts';
 
-it('keeps a file that was stopped or has failed until its table is whole, and takes one at a time', async () => {
+it('keeps the uploaded file after a stop or failure until the predictions are complete, and runs one file at a time', async () => {
   const folder = temporaryFolder();
   const path = join(folder, 'upload.csv');
   writeFileSync(path, 'text\n');

@@ -15,7 +15,7 @@ const secrets: Shell['secrets'] = {
   reveal: async (bytes) => Buffer.from(bytes).reverse().toString(),
 };
 
-it('goes with the address of that proxy alone, and into no setting', async () => {
+it('the login is used only for its own proxy, and is not written to the settings file', async () => {
   const folder = temporaryFolder();
   const store = await SettingsStore.open(folder, secrets);
   await store.setProxyLogin(proxyLoginSchema.parse({ proxy: 'proxy.example:3128', name: 'an:na', password: '100%@x' }));

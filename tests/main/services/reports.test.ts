@@ -4,7 +4,7 @@ import { RemoteFailure } from '../../../src-enclave/common/ipc/contract.ts';
 import { rateLimitReports } from '../../../src-main/services/bounded-reports.ts';
 import { describeFailure } from '../../../src-main/services/described-failures.ts';
 
-describe('what is said of an error', () => {
+describe('describeFailure', () => {
   it.each([
     new Failure('disk-full', 'The disk is full while writing /home/jane/planted/settings.json. Free some space.'),
     new Failure('no-permission', String.raw`No permission while writing C:\Users\planted\x.`),
@@ -14,7 +14,7 @@ describe('what is said of an error', () => {
     new RemoteFailure('model-corrupt', 'The file (/planted/model.gguf) ends early.'),
     new TypeError('cannot read the planted record'),
     'planted',
-  ])('reveals nothing: %s', (error) => {
+  ])('hides paths and unexpected messages: %s', (error) => {
     const { code, detail } = describeFailure(error, ['/My planted folder']);
     expect(detail).not.toContain('planted');
     expect(detail).toMatch(/^[A-Z].*\.$/);
@@ -26,12 +26,12 @@ describe('what is said of an error', () => {
     new RemoteFailure('run-busy', 'A run is under way. Pause or stop it, or wait until it ends.'),
     new Failure('disk-full', 'Free some space and run the same command with --resume.'),
     new Failure('disk-full', 'Downloading org/name needs 4.9 GB and the disk has 1.0 GB free.'),
-  ])('is its own sentence where that reveals nothing: %s', (error) => {
+  ])('keeps a message that contains nothing sensitive: %s', (error) => {
     expect(describeFailure(error, ['/data'])).toEqual({ code: error.code, detail: error.message });
   });
 });
 
-it('reports that come again and again are bounded, and what was left out is counted', () => {
+it('repeated reports are rate-limited, and the dropped ones are counted', () => {
   let nowMs = 0;
   const reported: string[] = [];
   const report = rateLimitReports((value: string) => reported.push(value), {

@@ -8,7 +8,7 @@ function told(states: readonly RunState[], isResumed = false): (string | null)[]
 }
 
 describe('a run', () => {
-  it('starts, pauses, goes on in place and ends', () => {
+  it('is logged when it starts, pauses, resumes and finishes', () => {
     expect(told(['preparing', 'running', 'pausing', 'paused', 'running', 'finished'])).toEqual([
       'run-started',
       null,
@@ -19,7 +19,7 @@ describe('a run', () => {
     ]);
   });
 
-  it('that is stopped or has failed goes on from the beginning of its work', () => {
+  it('that was stopped or has failed is logged as resumed when it is prepared again', () => {
     expect(told(['preparing', 'stopped', 'preparing', 'running', 'failed', 'preparing'])).toEqual([
       'run-started',
       'run-stopped',
@@ -30,20 +30,20 @@ describe('a run', () => {
     ]);
   });
 
-  it('that an earlier program left behind is resumed, not started', () => {
+  it('from an earlier launch is logged as resumed, not started', () => {
     expect(told(['preparing', 'running'], true)).toEqual(['run-resumed', null]);
   });
 
-  it('whose summary changes within its state is no news', () => {
+  it('is not logged again while its state stays the same', () => {
     expect(told(['preparing', 'running', 'running', 'running'])).toEqual(['run-started', null, null, null]);
   });
 
-  it('whose pause was taken back did not rest', () => {
+  it('whose pause was cancelled is logged neither as paused nor as resumed', () => {
     expect(told(['preparing', 'running', 'pausing', 'running'])).toEqual(['run-started', null, null, null]);
   });
 });
 
-it('a run is under way until it rests, is removed, or its enclave ends; then it is resumed', () => {
+it('a run stops being active when its enclave exits or it is removed, and is logged as resumed after an enclave exit', () => {
   const runs = new RunActivity();
   expect(runs.hasActiveRun).toBe(false);
   runs.changed({ id: 'a', state: 'running', isResumed: false });

@@ -39,7 +39,7 @@ async function open(change: Partial<Shell> = {}) {
 }
 
 describe('a run', () => {
-  it('is listed as it goes, and its end is notified once, without content', async () => {
+  it('appears in the activity log, and triggers one notification without details when it finishes', async () => {
     const { api, services, notified, reached, kinds } = await open();
     const finished = reached('finished');
     const { id } = await api.runs.startSample();
@@ -50,7 +50,7 @@ describe('a run', () => {
     expect(await kinds()).toEqual(['app-started', 'run-started', 'run-finished']);
   });
 
-  it('begins after the graphics processor was tried', async () => {
+  it('starts only after the GPU has been probed', async () => {
     vi.stubEnv('CLOISTER_GPU', 'webgpu');
     vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
     const probeModule = join(temporaryFolder(), 'probe.mjs');
@@ -63,7 +63,7 @@ describe('a run', () => {
     expect(await knownGpu(join(home, 'models'))).toBe('webgpu');
   });
 
-  it('that the person watches, or wants no word of, ends without a notification', async () => {
+  it('ends without a notification while the window has focus', async () => {
     const { api, notified, reached } = await open({ isFocused: () => true });
     const finished = reached('finished');
     await api.runs.startSample();
@@ -71,7 +71,7 @@ describe('a run', () => {
     expect(notified).toEqual([]);
   });
 
-  it('goes on after its enclave was killed, and the activity says what happened', async () => {
+  it('resumes after its enclave was killed, and the activity log records both', async () => {
     const { api, reached, kinds, services } = await open();
     const [running, finished] = [reached('running'), reached('finished')];
     const { id } = await api.runs.startSample();
@@ -83,7 +83,7 @@ describe('a run', () => {
     expect(await kinds()).toEqual(['app-started', 'run-started', 'enclave-stopped', 'run-resumed', 'run-finished']);
   });
 
-  it('is kept when the services end in the middle of it', async () => {
+  it('keeps its folder when the services shut down while it is running', async () => {
     const { api, services, reached, home } = await open();
     const running = reached('running');
     const { id } = await api.runs.startSample();
@@ -102,7 +102,7 @@ describe('a report', () => {
     return { ...opened, id };
   }
 
-  it('as PDF is printed from the same page under a free name', async () => {
+  it('is printed to PDF from the same HTML as the HTML export, under an unused file name', async () => {
     const printed: string[] = [];
     const { api, id, exportsFolder } = await finishedRun({
       printToPdf: async (html, path) => {
@@ -139,7 +139,7 @@ describe('a report', () => {
     });
   });
 
-  it('for which no folder is chosen is no failure', async () => {
+  it('is logged as cancelled if the user chooses no folder', async () => {
     const { api, id, exportsFolder } = await finishedRun({ chooseSaveFolder: async () => null });
     expect(await api.runs.exportReport({ id, format: 'html' })).toBe(null);
     expect((await api.app.activity()).at(-1)).toMatchObject({ kind: 'report-exported', outcome: 'cancelled' });
@@ -151,7 +151,7 @@ const linesOfEnclave = ['engine', 'disk', 'memory', 'processor', 'roots', 'evide
 const linesOfServers = ['proxy', 'server', 'tls', 'clock'];
 
 describe('a check-up', () => {
-  it('has the lines of the enclave and of main, each once', async () => {
+  it('has the checks of the enclave and of the main process, each once', async () => {
     const { api } = await open();
     const ids = (await api.app.checkup()).map(({ id }) => id).filter((id) => id !== 'tfjs-node');
     expect(ids).toEqual([...linesOfEnclave, 'isolation', 'keystore', ...linesOfServers]);

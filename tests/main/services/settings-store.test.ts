@@ -22,7 +22,7 @@ async function folderWith(text: string): Promise<string> {
 }
 
 describe('settings', () => {
-  it('survive a restart, and two changes at once both hold', async () => {
+  it('survive a restart, and concurrent changes are all saved', async () => {
     const folder = temporaryFolder();
     const store = await SettingsStore.open(folder, secrets);
     await Promise.all([
@@ -35,7 +35,7 @@ describe('settings', () => {
     expectOwnerOnly(join(folder, 'settings.json'));
   });
 
-  it('say which of them changed, and nothing is written or told where none did', async () => {
+  it('report which keys changed, and notify no listener if none did', async () => {
     const folder = temporaryFolder();
     const store = await SettingsStore.open(folder, secrets);
     let told = 0;
@@ -45,7 +45,7 @@ describe('settings', () => {
     expect(told).toBe(1);
   });
 
-  it('are as before when they cannot be written', async () => {
+  it('stay unchanged if they cannot be written', async () => {
     const folder = join(temporaryFolder(), 'app');
     const store = await SettingsStore.open(folder, secrets);
     await rm(folder, { recursive: true });
@@ -55,33 +55,36 @@ describe('settings', () => {
     expect(await store.change({ zoom: 2 })).toEqual(['zoom']);
   });
 
-  it.each(['{"theme": 7', '[]', '7', '', 'null'])('that are no record (%s) are put aside', async (text) => {
-    const folder = await folderWith(text);
-    expect((await SettingsStore.open(folder, secrets)).settings).toEqual(defaults);
-    expect(await readFile(join(folder, 'settings.json.damaged'), 'utf8')).toBe(text);
-  });
+  it.each(['{"theme": 7', '[]', '7', '', 'null'])(
+    'that are not a JSON object (%s) are replaced by the defaults, and the file is kept as .damaged',
+    async (text) => {
+      const folder = await folderWith(text);
+      expect((await SettingsStore.open(folder, secrets)).settings).toEqual(defaults);
+      expect(await readFile(join(folder, 'settings.json.damaged'), 'utf8')).toBe(text);
+    },
+  );
 
-  it('of which one is not valid keep the others', async () => {
+  it('keep their valid values if one value is invalid', async () => {
     const text = '{"theme": "sepia", "zoom": 1.25, "__proto__": {"charts": "table"}}';
     const folder = await folderWith(text);
     expect((await SettingsStore.open(folder, secrets)).settings).toEqual({ ...defaults, zoom: 1.25 });
     expect(await readFile(join(folder, 'settings.json.damaged'), 'utf8')).toBe(text);
   });
 
-  it('of another version with more of them are taken as they are', async () => {
+  it('with unknown keys from another version are not treated as damaged', async () => {
     const folder = await folderWith('{"zoom": 1.25, "later": true}');
     expect((await SettingsStore.open(folder, secrets)).settings).toEqual({ ...defaults, zoom: 1.25 });
     expect(await readdir(folder)).toEqual(['settings.json']);
   });
 
-  it.runIf(areModesEnforced)('that may not be read are no reason to forget them', async () => {
+  it.runIf(areModesEnforced)('fail to open, instead of being reset, if the file is not readable', async () => {
     const folder = await folderWith('{"zoom": 1.25}');
     await chmod(join(folder, 'settings.json'), 0);
     await expect(SettingsStore.open(folder, secrets)).rejects.toMatchObject({ code: 'no-permission' });
   });
 });
 
-it('the token is in a file that only its owner can read, also while it is written', async () => {
+it('the hub token is stored in an owner-only file, and not in the settings', async () => {
   const folder = temporaryFolder();
   const store = await SettingsStore.open(folder, secrets);
   await store.setHubToken('hf_planted');

@@ -55,7 +55,7 @@ it('a shielded run trains with an accelerator process that ends with it', async 
   expect((await api.runs.get({ id })).summary).toMatchObject({ method: 'shielded', state: 'stopped', failure: null });
 });
 
-it('one whose accelerator cannot be started says so', async () => {
+it('a shielded run fails with accelerator-failed if its accelerator cannot be started', async () => {
   const { api } = await open('no-such-module.js');
   const { id } = await api.runs.start(choice);
   await vi.waitFor(

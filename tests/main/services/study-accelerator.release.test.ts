@@ -14,7 +14,7 @@ import { openApp } from '../../support/open-app.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { builtProgram } from '../../support/built-programs.ts';
 
-it('stands still when an accelerator gives a wrong answer, and goes on with another one', async () => {
+it('a study stops when its accelerator returns a wrong result, and resumes with another accelerator', async () => {
   const study = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'], rounds: 3 });
   const server = await startServer({ ...study, state: join(study.folder, 'state') });
   onTestFinished(async () => void (await server.end('SIGKILL')));

@@ -9,7 +9,7 @@ import { freePort } from '../../support/free-port.ts';
 import { openApp } from '../../support/open-app.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-it('estimates an invitation’s cost, opens no other path, and keeps the chosen weights', async () => {
+it('estimates an invitation’s cost, refuses a path as the model name, and keeps the chosen weight format', async () => {
   const study = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
   const { api, home, ticket } = await openApp();
   const file = join(study.folder, 'ash.cloister-study');

@@ -11,7 +11,7 @@ async function uploaded(folder: string, name: string): Promise<string> {
   return path;
 }
 
-it('a ticket says the name and nothing of where it lies, and is good for one use', async () => {
+it('a ticket gives the file name but not the path, and can be used once', async () => {
   const folder = temporaryFolder();
   const tickets = new Tickets();
   const path = await uploaded(folder, 'a.gguf');
@@ -22,7 +22,7 @@ it('a ticket says the name and nothing of where it lies, and is good for one use
   expect(() => tickets.redeem(chosen.ticket)).toThrow(expect.objectContaining({ code: 'ticket-unknown' }));
 });
 
-it('a ticket stays good where what it was used for fails', async () => {
+it('a ticket stays valid if the operation that uses it fails', async () => {
   const tickets = new Tickets();
   const { ticket } = await tickets.issue(await uploaded(temporaryFolder(), 'a.gguf'), false);
   await expect(tickets.use(ticket, async () => Promise.reject(new RangeError('refused')))).rejects.toThrow('refused');
@@ -39,7 +39,7 @@ it('a folder has no size, and two tickets for one path differ', async () => {
   expect(first.ticket).not.toBe(second.ticket);
 });
 
-it('only so many are kept; an upload whose ticket is forgotten is removed, a file of the person is not', async () => {
+it('old tickets are evicted, which deletes an uploaded file but not the user’s own file', async () => {
   const folder = temporaryFolder();
   const tickets = new Tickets();
   const own = await uploaded(folder, 'own.gguf');
@@ -50,7 +50,7 @@ it('only so many are kept; an upload whose ticket is forgotten is removed, a fil
   expect([existsSync(own), existsSync(upload)]).toEqual([true, false]);
 });
 
-it('what was uploaded and never used is removed in the end', async () => {
+it('an upload that was never used is deleted on dispose', async () => {
   const folder = temporaryFolder();
   const tickets = new Tickets();
   const [used, unused] = [await uploaded(folder, 'used.gguf'), await uploaded(folder, 'unused.gguf')];

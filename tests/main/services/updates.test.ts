@@ -110,7 +110,7 @@ async function serve(folder: string): Promise<{ readonly address: string; readon
 
 describe('a newer version', () => {
   it.runIf(hasPosixShell)(
-    'in a folder is found, downloaded when asked for, and started in the place of the old one',
+    'in a folder is found, downloaded on request, and replaces the old one and starts',
     async () => {
       const { updates, seen, activity, program, home, requests } = installed(release(temporaryFolder()));
       await updates.check();
@@ -129,7 +129,7 @@ describe('a newer version', () => {
     },
   );
 
-  it('at an address is asked for by name alone: no identifier and no cookie goes along', async () => {
+  it('at a URL is requested by file name only, without an identifier or a cookie', async () => {
     const { address, asked } = await serve(release(temporaryFolder()));
     const { updates, requests } = installed(address);
     await updates.check();
@@ -139,7 +139,7 @@ describe('a newer version', () => {
     expect(requests.flatMap(({ headers }) => [...headers.keys()])).toEqual([]);
   });
 
-  it('is looked for once a day by itself, and not where nothing is set', async () => {
+  it('is checked for automatically, unless no update source is set', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());
     const quiet = installed('');
@@ -151,11 +151,11 @@ describe('a newer version', () => {
   });
 });
 
-describe('what is not what the makers released', () => {
+describe('an invalid or unavailable release', () => {
   it.each([
     ['signed by somebody else', { key: strangers.privateKey }, 'not-signed'],
     ['not signed', { key: null }, 'not-signed'],
-  ])('%s is refused, and told of', async (_name, options, problem) => {
+  ])('%s is refused and logged', async (_name, options, problem) => {
     const place = release(temporaryFolder(), options);
     const { updates, activity } = installed(place);
     await updates.check();
@@ -163,13 +163,13 @@ describe('what is not what the makers released', () => {
     expect(activity).toEqual([`update-refused ${place}`]);
   });
 
-  it('an older release that was signed once is none', async () => {
+  it('a validly signed older release is not offered', async () => {
     const { updates } = installed(release(temporaryFolder(), { version: '0.0.9' }));
     await updates.check();
     expect(updates.updates).toMatchObject({ state: 'newest', version: null, problem: null });
   });
 
-  it('an installer with another content is not kept', async () => {
+  it('an installer that does not match its checksum is discarded', async () => {
     const place = release(temporaryFolder());
     const { updates, home, program } = installed(place);
     await updates.check();
@@ -185,7 +185,7 @@ describe('what is not what the makers released', () => {
     ['a folder without a release', () => temporaryFolder(), 'nothing-there'],
     ['a folder that is not there', () => join(temporaryFolder(), 'gone'), 'nothing-there'],
     ['an address that nobody serves', async () => `http://127.0.0.1:${await refusingPort()}/cloister`, 'unreachable'],
-  ])('%s is told of', async (_name, place, problem) => {
+  ])('%s is reported as a problem', async (_name, place, problem) => {
     const { updates } = installed(await place());
     await updates.check();
     expect(updates.updates).toMatchObject({ state: 'idle', problem });
@@ -193,7 +193,7 @@ describe('what is not what the makers released', () => {
 });
 
 describe('during a run', () => {
-  it('nothing is asked, downloaded or installed', async () => {
+  it('updates are not checked for, downloaded or installed', async () => {
     const { updates, state, program } = installed(release(temporaryFolder()));
     state.isBusy = true;
     await expect(updates.check()).rejects.toMatchObject({ code: 'run-busy' });
@@ -208,7 +208,7 @@ describe('during a run', () => {
     expect(readFileSync(program, 'utf8')).toBe('old');
   });
 
-  it('a download that was under way ends, and can be asked for again', async () => {
+  it('a download in progress is aborted, and can be started again afterwards', async () => {
     const place = release(temporaryFolder());
     const { updates, state, seen } = installed(place);
     await updates.check();
@@ -223,7 +223,7 @@ describe('during a run', () => {
   });
 });
 
-it('another place forgets what was found at the old one', async () => {
+it('changing the update source forgets the version found at the old one', async () => {
   const { updates, state } = installed(release(temporaryFolder()));
   await updates.check();
   state.place = temporaryFolder();

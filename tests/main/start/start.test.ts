@@ -20,7 +20,7 @@ async function put(path: string, seconds: number): Promise<void> {
 }
 
 describe('the Electron runtime', () => {
-  test('is the one that the environment names, before the installed one', async () => {
+  test('is taken from ELECTRON_OVERRIDE_DIST_PATH in preference to the installed one', async () => {
     await put('named/electron', 0);
     await put('node_modules/electron/dist/electron', 0);
     const named = join(folder, 'named');
@@ -48,7 +48,7 @@ describe('the Electron runtime', () => {
     expect(installerEnvironment({ ...npm, HTTPS_PROXY: 'own.test:3128' })['https_proxy']).toBe('http://own.test:3128');
   });
 
-  test('is reported missing without a mirror’s password or a stack', () => {
+  test('has its download errors reported without the mirror’s password or a stack trace', () => {
     const said = whyNotDownloaded('TypeError: Bad URL: https://anna:secret@mirror.test/a.zip\n    at fetch');
     expect(said).toContain('Bad URL: https://mirror.test/a.zip.');
     expect(said).not.toMatch(/secret|at fetch/);
