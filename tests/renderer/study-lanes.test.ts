@@ -19,7 +19,7 @@ it.each<[string, Partial<StudyView['progress']>]>([
   expect(ownLink({ ...study, progress: { ...study.progress, ...change } }, undefined, 2).attestation).toBe(expected);
 });
 
-it('shows consent only between agreeing and leaving', () => {
+it('shows consent as pending before agreeing, approved after it, and ended after leaving', () => {
   const views: StudyView[] = [{ ...study, agreement: null }, study, { ...study, state: 'left' }];
   expect(views.map((view) => ownLink(view, undefined, 0).consent)).toEqual(['pending', 'approved', 'ended']);
 });

@@ -21,12 +21,12 @@ const entry = (kind: ActivityEntry['kind'], object = 'one'): ActivityEntry => ({
 const entries = [entry('app-started'), entry('run-started'), entry('run-started'), entry('model-added')];
 
 describe('activity rows', () => {
-  it('keep two entries of one moment apart', () => {
+  it('have distinct keys even for identical entries', () => {
     const keys = activityRows(entries, 'all').map(({ key }) => key);
     expect(new Set(keys).size).toBe(entries.length);
   });
 
-  it('can be of one kind, with the keys that they have among all', () => {
+  it('keep their keys when filtered by kind', () => {
     expect(activityRows(entries, 'run-started').map(({ key }) => key)).toEqual(['1', '2']);
   });
 
@@ -47,7 +47,7 @@ describe('activity rows', () => {
 describe.each([
   ['en', en],
   ['de', de],
-])('activity words in %s', (_, texts) => {
+])('activity texts in %s', (_, texts) => {
   it('exist for every kind and every setting', () => {
     expect(Object.keys(texts.activity.kinds).toSorted()).toEqual([...activityKinds].toSorted());
     expect(Object.keys(texts.activity.settings).toSorted()).toEqual(

@@ -19,7 +19,7 @@ function open(side: WindowSide) {
 }
 
 describe('activity store', () => {
-  it('reads what there is and adds what comes', async () => {
+  it('loads the existing entries, and appends new ones until it is stopped', async () => {
     const side = windowSide({ activity: [entry(1)] });
     const { store, follow } = open(side);
     const stop = follow();
@@ -31,7 +31,7 @@ describe('activity store', () => {
     expect(store.getState().entries).toHaveLength(2);
   });
 
-  it('keeps what came while it was reading, once', async () => {
+  it('keeps entries that arrive during loading, without duplicates', async () => {
     const side = windowSide({ activity: [entry(1), entry(2)] });
     const { store, follow } = open(side);
     follow();
@@ -40,7 +40,7 @@ describe('activity store', () => {
     await vi.waitFor(() => expect(store.getState().entries).toEqual([entry(1), entry(2), entry(3)]));
   });
 
-  it('says why it could not be read, and reads again', async () => {
+  it('stores a load failure, and clears it after a successful retry', async () => {
     const side = windowSide({ failures: { 'app.activity': { code: 'no-permission', detail: 'Not allowed.' } } });
     const { store, read } = open(side);
     await read();

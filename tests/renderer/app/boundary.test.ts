@@ -10,7 +10,7 @@ import { enclave, summary } from '../records.ts';
 const { egress, datasets } = emptyState();
 
 describe('the boundary bar', () => {
-  it('says that nothing left, until a connection was made', () => {
+  it('reports no outbound traffic until a connection is made', () => {
     expect(outsideOf(egress, true)).toEqual({ kind: 'nothing' });
     const used = {
       ...egress,
@@ -22,7 +22,7 @@ describe('the boundary bar', () => {
     expect(outsideOf(used, true)).toEqual({ kind: 'hub', sent: 900, received: 4000, host: 'huggingface.co' });
   });
 
-  it('says what left through studies over all starts', () => {
+  it('totals the bytes sent to studies over all launches', () => {
     const earlier = { bytesOut: 612_000, activations: 0 };
     const sinceLaunch = egress.sinceLaunch.map((row) => (row.kind === 'adapters' ? { ...row, bytesOut: 1000 } : row));
     expect(outsideOf({ ...egress, earlier }, true)).toEqual({ kind: 'sealed', sent: 612_000 });
@@ -31,13 +31,13 @@ describe('the boundary bar', () => {
     expect(outsideOf({ ...egress, earlier: states }, true)).toEqual({ kind: 'states', sent: 612_000 });
   });
 
-  it('claims nothing while nothing answers, or before the log is read', () => {
+  it('reports unknown while disconnected, or before the log is read', () => {
     expect(outsideOf({ ...egress, earlier: null }, true)).toEqual({ kind: 'unknown' });
     expect(outsideOf(egress, false)).toEqual({ kind: 'unknown' });
     expect(processState(enclave(), [], false)).toBe('unknown');
   });
 
-  it('tells a working process from a waiting one', () => {
+  it('distinguishes a working process from an idle one', () => {
     expect(processState(enclave(), [summary({ state: 'running' })], true)).toBe('working');
     expect(processState(enclave(), [summary({ state: 'paused' })], true)).toBe('ready');
     expect(processState(enclave({ state: 'restarting' }), [summary()], true)).toBe('restarting');
@@ -47,7 +47,7 @@ describe('the boundary bar', () => {
     expect(processState(enclave(), [], true, inPhase('waiting-round'))).toBe('ready');
   });
 
-  it('names the virtual hospitals of the run that is shown', () => {
+  it('counts the simulated hospitals and the rows of the displayed run', () => {
     expect(insideOf(summary(), datasets, true)).toEqual({ kind: 'simulation', hospitals: 4, rows: 1600 });
     // A file of somebody's own is not the sample, and its rows are counted when it is read.
     const trial = summary({ rows: null, dataset: 'letters.csv', trial: { endsAtMs: 1 } });
@@ -69,7 +69,7 @@ describe('the title of the window', () => {
     expect(isSimulatedPlace({ kind: 'settings' }, runs, [])).toBe(false);
   });
 
-  it('is Welcome where nothing was ever run', () => {
+  it('is Welcome on the home page if there has never been a run', () => {
     expect(placeName({ kind: 'home' }, true)).toBe('welcome');
     expect(placeName({ kind: 'home' }, false)).toBe('home');
   });

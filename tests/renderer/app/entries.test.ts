@@ -14,7 +14,7 @@ test('a changed entry keeps its place, and a new one comes last', () => {
   expect(withEntry(null, { id: 'c', state: 'new' })).toEqual([{ id: 'c', state: 'new' }]);
 });
 
-test('what is removed is gone, and a list that was not read stays unread', () => {
+test('removes an entry by ID, and leaves a list that is not loaded as null', () => {
   expect(withoutEntry(known, 'a')).toEqual([known[1]]);
   expect(withoutEntry(known, 'c')).toEqual(known);
   expect(withoutEntry(null, 'a')).toBeNull();

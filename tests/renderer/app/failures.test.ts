@@ -15,7 +15,7 @@ describe.each([
   ['English', en.errors],
   ['German', de.errors],
 ])('failures in %s', (_, errors) => {
-  it('have a title and what to do for every code, and for nothing else', () => {
+  it('have a title and advice for exactly the known codes', () => {
     expect(Object.keys(errors).toSorted()).toEqual(Object.keys(publicCodes).toSorted());
     for (const { title, todo } of Object.values(errors)) {
       expect(title).toMatch(/[.]$/);
@@ -23,14 +23,14 @@ describe.each([
     }
   });
 
-  it('never apologise, and say what happened', () => {
+  it('contain no apology and no “something went wrong”', () => {
     for (const { title, todo } of Object.values(errors))
       expect(`${title} ${todo}`).not.toMatch(/sorry|oops|something went wrong|leider|entschuldig/i);
   });
 });
 
 describe('a failure on screen', () => {
-  it('has the words of its code, its public code, and what the program said', () => {
+  it('has the title and advice for its code, the public code and the detail message', () => {
     expect(describeFailure(i18next.t, { code: 'disk-full', detail: 'Full while writing.' })).toEqual({
       title: 'The disk is full.',
       todo: en.errors['disk-full'].todo,
@@ -40,7 +40,7 @@ describe('a failure on screen', () => {
     });
   });
 
-  it('has the words of the withdrawal that it comes from, whatever its code', () => {
+  it('uses the withdrawal text if a withdrawal caused it, whatever its code', () => {
     const failure = { code: 'not-permitted', detail: 'This ended here.' };
     expect(describeFailure(i18next.t, failure).title).toBe(en.errors['not-permitted'].title);
     expect(describeFailure(i18next.t, { ...failure, withdrawal: 'WC-0002' })).toMatchObject({
@@ -49,11 +49,11 @@ describe('a failure on screen', () => {
     });
   });
 
-  it('is a bug of ours when its code is not known', () => {
+  it('is shown as an internal error if its code is unknown', () => {
     expect(describeFailure(i18next.t, { code: 'made-up', detail: '' }).code).toBe('CL-APP-001');
   });
 
-  it('comes from a refused call with its code, and from anything else without its text', () => {
+  it('keeps the code and message of a remote failure, but hides the message of any other error', () => {
     expect(failureOf(new RemoteFailure('run-busy', 'Another run.'))).toEqual({
       code: 'run-busy',
       detail: 'Another run.',

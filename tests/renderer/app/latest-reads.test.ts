@@ -17,7 +17,7 @@ function jobList() {
   };
 }
 
-it('keeps what was noticed while an older answer was on its way', async () => {
+it('reapplies a notification that arrived while a read was pending', async () => {
   const { jobs, answers, read, notice } = jobList();
   const reading = read();
   notice('new');
@@ -27,7 +27,7 @@ it('keeps what was noticed while an older answer was on its way', async () => {
   expect(jobs()).toEqual(['old', 'new']);
 });
 
-it('takes the answer of the later of two reads, whichever comes first', async () => {
+it('keeps the result of the later read, even if the earlier one resolves last', async () => {
   const { jobs, answers, read, notice } = jobList();
   const [first, second] = [read(), read()];
   notice('new');
@@ -38,7 +38,7 @@ it('takes the answer of the later of two reads, whichever comes first', async ()
   expect(jobs()).toEqual(['second', 'new']);
 });
 
-it('forgets notices with the read that they were kept for', async () => {
+it('discards buffered notifications when their read fails', async () => {
   const { jobs, answers, read, notice } = jobList();
   const failing = read();
   notice('new');

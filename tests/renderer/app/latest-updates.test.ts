@@ -80,7 +80,7 @@ it.each([
   expect(shareUnchanged(known, next)).toStrictEqual(next);
 });
 
-it('sends only the first of 200 steps at once, and none of the notes about waiting between them', () => {
+it('treats only the first of 200 steps as a new stage, and none of the waiting events between them', () => {
   let { progress } = study;
   let atOnce = 0;
   const measured = { loss: 0.5, learningRate: 0.001, gradientNorm: 1, tokens: 64, seconds: 0.1 };

@@ -49,12 +49,12 @@ const anyPlace: fc.Arbitrary<Place> = fc.oneof(
     .map(({ topic, code }): Place => ({ kind: 'help', topic, code })),
 );
 
-describe('places', () => {
-  it('start where the address says', () => {
+describe('routes', () => {
+  it('start from the URL hash', () => {
     expect(places.usePlace.getState().place).toEqual({ kind: 'run', id: 'first' });
   });
 
-  it('come back from the address as they were', () => {
+  it('survive a round trip through the URL hash', () => {
     fc.assert(
       fc.property(anyPlace, (place) => {
         expect(places.parsePlace(places.formatPlace(place))).toEqual(place);
@@ -70,11 +70,11 @@ describe('places', () => {
     ['#/data', '#/home'],
     ['#/welcome', '#/home'],
     ['#/models', '#/settings'],
-  ])('lead from %s of an earlier release to %s', (old, now) => {
+  ])('redirect %s from an earlier release to %s', (old, now) => {
     expect(places.formatPlace(places.parsePlace(old))).toBe(now);
   });
 
-  it('are home for an address that means nothing', () => {
+  it('fall back to Home, or to the default tab, for an unknown URL hash', () => {
     for (const hash of ['', '#', '#/', '#/nowhere', '#///']) expect(places.parsePlace(hash)).toEqual({ kind: 'home' });
     expect(places.parsePlace('#/trust/nowhere')).toEqual({ kind: 'trust', tab: 'server' });
   });

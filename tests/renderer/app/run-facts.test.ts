@@ -33,7 +33,7 @@ describe('what may be done with a run', () => {
     expect(allowed(canDelete)).toEqual(['stopped', 'interrupted', 'failed', 'finished']);
   });
 
-  it('lets an adapter be exported once a round was combined and nobody is at it', () => {
+  it('includes exporting the adapter once a round is complete, unless the run is active or a test run', () => {
     expect(canExportAdapter(summary({ state: 'finished', roundsDone: 4 }))).toBe(true);
     expect(canExportAdapter(summary({ state: 'stopped', roundsDone: 1 }))).toBe(true);
     expect(canExportAdapter(summary({ state: 'stopped', roundsDone: 0 }))).toBe(false);
@@ -55,7 +55,7 @@ describe('hospitals', () => {
     ]);
   });
 
-  it('keep an id of another form', () => {
+  it('are shown by their ID if it is not a generated one', () => {
     expect(name('hospital-0')).toBe('hospital-0');
     expect(name('Northfield')).toBe('Northfield');
   });

@@ -208,7 +208,7 @@ describe('the list of runs', () => {
     expect(idsOf(window.store.getState().runs)).toEqual(['new', 'old']);
   });
 
-  it('takes new, changed and removed runs from notifications, in one change a frame', async () => {
+  it('applies new, changed and removed runs from notifications in one update per frame', async () => {
     const window = openWindow();
     await window.settle();
     let changes = 0;
@@ -228,7 +228,7 @@ describe('the list of runs', () => {
     expect(idsOf(window.store.getState().runs)).toEqual(['a']);
   });
 
-  it('keeps what arrived while it was being read', async () => {
+  it('keeps a change that arrived while the list was loading', async () => {
     const waiting: ((runs: RunSummary[]) => void)[] = [];
     const window = openWindow({ list: () => new Promise<RunSummary[]>((resolve) => waiting.push(resolve)) });
     await window.settle();
@@ -239,7 +239,7 @@ describe('the list of runs', () => {
     expect(window.store.getState().runs?.[0]?.state).toBe('finished');
   });
 
-  it('says why it cannot be read, and is read again when the isolated process is ready', async () => {
+  it('stores a load failure, and reloads when the isolated process is ready', async () => {
     let isBroken = true;
     const window = openWindow({
       list: () => {
@@ -276,7 +276,7 @@ describe('the record of a run', () => {
     expect(window.store.getState().records).toEqual({});
   });
 
-  it('grows by patches that attach to it', async () => {
+  it('applies consecutive patches without reloading', async () => {
     const window = openWindow();
     window.records.set('run-1', record());
     window.sync.runs.open('run-1');
@@ -290,7 +290,7 @@ describe('the record of a run', () => {
     expect(window.calls.filter((call) => call === 'get run-1')).toHaveLength(1);
   });
 
-  it('is read anew when a patch was missed', async () => {
+  it('is reloaded when a patch was missed', async () => {
     const window = openWindow();
     window.records.set('run-1', record());
     window.sync.runs.open('run-1');
@@ -305,7 +305,7 @@ describe('the record of a run', () => {
     expect(window.calls.filter((call) => call === 'get run-1')).toHaveLength(2);
   });
 
-  it('takes patches that arrived while it was being read, and leaves out those it holds already', async () => {
+  it('applies patches that arrived during loading, and skips those that it already contains', async () => {
     const window = openWindow();
     window.records.set('run-1', record({ version: 1, points: [point(1, null, 0.7)] }));
     window.sync.runs.open('run-1');
@@ -317,7 +317,7 @@ describe('the record of a run', () => {
     expect(window.store.getState().records['run-1']?.points.map(({ round }) => round)).toEqual([1, 2]);
   });
 
-  it('says why it cannot be read, and that it was deleted', async () => {
+  it('reports run-missing for an unknown or deleted run', async () => {
     const window = openWindow();
     window.sync.runs.open('gone');
     await window.settle();
@@ -332,8 +332,8 @@ describe('the record of a run', () => {
   });
 });
 
-describe('the link', () => {
-  it('is shown as lost with its time, and everything is read anew when it is back', async () => {
+describe('the connection to the main process', () => {
+  it('records when it was lost, and reloads the runs when it is restored', async () => {
     const window = openWindow();
     window.records.set('run-1', record());
     window.sync.runs.open('run-1');

@@ -16,19 +16,19 @@ const press = (key: string, change: Partial<PressedKey> = {}): PressedKey => ({
 const control = { ctrlKey: true };
 
 describe('a pressed key', () => {
-  it('means the item of the menu that has it', () => {
+  it('triggers the menu action with that shortcut', () => {
     expect(actionOfKey(press('e', control), false, false)).toBe('export-adapter');
     expect(actionOfKey(press('E', { ...control, shiftKey: true }), false, false)).toBe('export-report');
     expect(actionOfKey(press('4', control), false, false)).toBe('go-activity');
     expect(actionOfKey(press('F1'), false, true)).toBe('help');
   });
 
-  it('is found by its place where Shift makes another sign of it', () => {
+  it('is matched by its physical key when Shift changes the character', () => {
     expect(actionOfKey(press(':', { ...control, shiftKey: true, code: 'Period' }), false, false)).toBe('stop-run');
     expect(actionOfKey(press('+', { ...control, shiftKey: true }), false, false)).toBe('zoom-in');
   });
 
-  it('is a letter of the text while a person types, unless a modifier is held', () => {
+  it('is not a shortcut while the user is typing, unless a modifier is held', () => {
     expect(actionOfKey(press('t'), false, false)).toBe('chart-or-table');
     expect(actionOfKey(press('t'), false, true)).toBeNull();
     expect(actionOfKey(press('e', control), false, true)).toBe('export-adapter');
@@ -39,7 +39,7 @@ describe('a pressed key', () => {
     expect(actionOfKey(press('e', control), true, false)).toBeNull();
   });
 
-  it('means nothing with other modifiers, and leaves editing and F6 to others', () => {
+  it('is ignored with extra modifiers, as are editing shortcuts and F6', () => {
     expect(actionOfKey(press('e', { ...control, altKey: true }), false, false)).toBeNull();
     expect(actionOfKey(press('c', control), false, false)).toBeNull();
     expect(actionOfKey(press('F6'), false, false)).toBeNull();
@@ -54,7 +54,7 @@ describe('shortcuts in menus', () => {
     expect(new Set(shortcuts).size).toBe(shortcuts.length);
   });
 
-  it('are written as the system writes them', () => {
+  it('use the platform’s notation', () => {
     expect(shortcutText('Mod+Shift+E', false)).toBe('Ctrl+Shift+E');
     expect(shortcutText('Mod+Shift+E', true)).toBe('⇧⌘E');
     expect(shortcutText('T', true)).toBe('T');

@@ -55,14 +55,14 @@ describe('announcer', () => {
     expect(heard).toEqual(['one', 'three']);
   });
 
-  test('a new topic does not wait', () => {
+  test('a message on a new topic is announced at once', () => {
     const { announcer, heard } = start();
     announcer.say('On time.', { topic: 'onTime' });
     announcer.say('Slow.', { topic: 'slow' });
     expect(heard).toEqual(['On time.', 'Slow.']);
   });
 
-  test('an assertive message is said at once and drops what waits', () => {
+  test('an assertive message is announced at once and discards the queued ones', () => {
     const { clock, announcer, heard } = start();
     announcer.say('one');
     announcer.say('two');
@@ -73,7 +73,7 @@ describe('announcer', () => {
 });
 
 describe('toasts', () => {
-  test('stay six seconds at least, three at most', () => {
+  test('stay for at least six seconds, and at most three are shown', () => {
     const clock = fakeClock();
     const store = createToastStore(clock.later);
     store.show({ message: 'a', timeoutMs: 10 });
@@ -85,7 +85,7 @@ describe('toasts', () => {
     expect(store.items().map(({ message }) => message)).toEqual(['b', 'c', 'd']);
   });
 
-  test('wait while somebody reads them', () => {
+  test('do not expire while they are on hold', () => {
     const clock = fakeClock();
     const store = createToastStore(clock.later);
     store.show({ message: 'a' });

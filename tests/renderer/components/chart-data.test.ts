@@ -31,7 +31,7 @@ test('reference lines are inside the range', () => {
   expect(yRangeOf([], [], undefined, 5)).toEqual([0, 1]);
 });
 
-test('values close together do not fill the axis of a share', () => {
+test('the axis of a proportion spans at least 0.1, even if the values are close together', () => {
   const close = { id: 'a', label: 'Ash', values: [0.5, 0.51] };
   const [min, max] = yRangeOf([close], [], undefined, 5, [0, 1]);
   expect(max - min).toBeGreaterThanOrEqual(0.1);
@@ -55,6 +55,6 @@ test('line labels stay inside the drawing, whether the lines end early or late',
     for (const { x, text } of layoutOf(xMax).labels) expect(x + measure(text)).toBeLessThanOrEqual(600);
 });
 
-test('lines that end early leave the room beside the plot to the plot', () => {
+test('the right margin is smaller when the lines end early', () => {
   expect(layoutOf(12).right).toBeLessThan(layoutOf(3).right);
 });

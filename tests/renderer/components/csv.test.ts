@@ -18,11 +18,11 @@ describe('toCsv', () => {
     );
   });
 
-  test('writes numbers with a point and missing ones as nothing', () => {
+  test('writes numbers with a decimal point, and missing ones as empty cells', () => {
     expect(toCsv([[0.713, null, -4.1, Number.NaN]])).toBe('0.713,,-4.1,\r\n');
   });
 
-  test.each(['=1+1', '+1', '-1', '@SUM(A1)', '\tx'])('disarms %j', (text) => {
+  test.each(['=1+1', '+1', '-1', '@SUM(A1)', '\tx'])('escapes %j against formula injection', (text) => {
     expect(toCsv([[text]]).startsWith(`'`)).toBe(true);
   });
 });

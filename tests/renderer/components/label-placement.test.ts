@@ -23,7 +23,7 @@ test('labels that are apart stay at their line ends', () => {
   ]);
 });
 
-test('two at one height move apart by the same amount', () => {
+test('two labels at the same height move apart by the same amount', () => {
   expect(
     placeLabels(
       [
@@ -37,7 +37,7 @@ test('two at one height move apart by the same amount', () => {
   ).toEqual([92, 108]);
 });
 
-test('no two labels overlap, none leaves the plot, and their order is that of the ends', () => {
+test('labels do not overlap, stay inside the plot, and keep the order of their line ends', () => {
   fc.assert(
     fc.property(wishes, (all) => {
       const placed = placeLabels(all, 0, 200, 16);
@@ -56,7 +56,7 @@ test('no two labels overlap, none leaves the plot, and their order is that of th
   );
 });
 
-test('more labels than fit share the room', () => {
+test('labels are spread over the full height when there are too many to fit', () => {
   const placed = placeLabels(
     Array.from({ length: 20 }, (_, index) => ({ id: String(index), y: 50 })),
     0,

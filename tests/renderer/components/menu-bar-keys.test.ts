@@ -23,13 +23,13 @@ const at = (menu: number, item: number | null = null, isOpen = item !== null): M
 const move = (state: MenuBarState) => ({ kind: 'move', state });
 
 describe('menu bar', () => {
-  test('left and right go round the menus', () => {
+  test('Left and Right cycle through the menus', () => {
     expect(menuBarKey(menus, at(0), 'ArrowRight')).toEqual(move(at(1)));
     expect(menuBarKey(menus, at(0), 'ArrowLeft')).toEqual(move(at(2)));
     expect(menuBarKey(menus, at(0), 'ArrowRight', true)).toEqual(move(at(2)));
   });
 
-  test('with an open menu they open the next one at its first item', () => {
+  test('Right opens the next menu at its first item if a menu is open', () => {
     expect(menuBarKey(menus, at(0, 3), 'ArrowRight')).toEqual(move(at(1, 0)));
   });
 
@@ -46,7 +46,7 @@ describe('menu bar', () => {
     expect(menuBarKey(menus, at(0, 2), 'Enter')).toEqual({ kind: 'ignore' });
   });
 
-  test('Escape closes and keeps the place; a second one is not ours', () => {
+  test('Escape closes the menu and keeps the focus; a second Escape is ignored', () => {
     expect(menuBarKey(menus, at(0, 2), 'Escape')).toEqual(move(at(0, null, false)));
     expect(menuBarKey(menus, at(0), 'Escape')).toEqual({ kind: 'ignore' });
   });
@@ -61,7 +61,7 @@ describe('menu bar', () => {
   });
 });
 
-test('F6 goes round the regions', () => {
+test('F6 cycles through the regions', () => {
   expect(nextRegion(-1, 3, false)).toBe(0);
   expect(nextRegion(2, 3, false)).toBe(0);
   expect(nextRegion(0, 3, true)).toBe(2);

@@ -5,13 +5,13 @@ const plot = { left: 40, right: 540, top: 20, bottom: 220 };
 const ground = { plot, fontSize: 12, traces: [], taken: [] };
 const wish = (text: string, y: number) => ({ text, width: 100, y });
 
-test('names of lines that nearly meet do not cover each other', () => {
+test('labels of nearby reference lines do not overlap', () => {
   const [first, second] = placeReferences([wish('Trained alone 74.8%', 60), wish('Result 74.2%', 62)], ground);
   if (first === undefined || second === undefined) throw new Error('a name has no place');
   expect(Math.abs(first.x - second.x) >= 100 || Math.abs(first.baseline - second.baseline) >= 12).toBe(true);
 });
 
-test('a name goes where no line of data passes', () => {
+test('a label avoids the data lines', () => {
   const rising = [
     { x: 40, y: 220 },
     { x: 165, y: 100 },
@@ -22,7 +22,7 @@ test('a name goes where no line of data passes', () => {
   expect(label?.baseline).toBeGreaterThan(100);
 });
 
-test('a name stays in the plot', () => {
+test('a label stays inside the plot', () => {
   for (const y of [20, 120, 219]) {
     const [label] = placeReferences([wish('Result 97.2%', y)], ground);
     expect(label?.x).toBeGreaterThanOrEqual(plot.left);

@@ -12,13 +12,13 @@ describe('chooseStyles', () => {
       expect(new Set(styles.map((style) => JSON.stringify(style[part]))).size).toBe(6);
   });
 
-  test('the global series is ink, thick, and takes no hospital’s look', () => {
+  test('the global series has its own colour and a thick line, and uses up no hospital’s style', () => {
     const [first, second] = chooseStyles([all, ...hospitals(1)]);
     expect(first).toMatchObject({ hue: 'global', width: 3, hasLabel: true });
     expect(second).toMatchObject({ hue: 0 });
   });
 
-  test('a style index keeps a hospital’s look wherever it stands', () => {
+  test('a style index fixes a hospital’s style regardless of its position', () => {
     expect(chooseStyles([{ id: 'x', label: 'X', values: [], styleIndex: 3 }])[0]).toEqual(seriesLook(3));
   });
 

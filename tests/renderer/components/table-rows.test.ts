@@ -29,7 +29,7 @@ test('filledColumns leaves out only the columns that are empty in every row', ()
 });
 
 describe('sortRows', () => {
-  test('reads numbers in words, and accents', () => {
+  test('sorts embedded numbers numerically, and accented letters with their base letter', () => {
     expect(names(sortRows(rows, columns, { column: 'name', direction: 'ascending' }, 'en'))).toEqual([
       'Élan',
       'Run 9',
@@ -53,18 +53,18 @@ test('every word of a filter must occur', () => {
   expect(filterRows(rows, ({ name }) => name, '  ')).toBe(rows);
 });
 
-test('a page beyond the last is the last', () => {
+test('a page number beyond the end is clamped to the last page', () => {
   expect(pageOf([1, 2, 3, 4, 5], 9, 2)).toEqual({ rows: [5], page: 2, pageCount: 3 });
   expect(pageOf([], 3, 2)).toEqual({ rows: [], page: 0, pageCount: 1 });
 });
 
-test('the least important columns go first, together', () => {
+test('the least important columns are hidden first, a whole priority level at a time', () => {
   expect([...droppedColumns(columns, 0)]).toEqual([]);
   expect([...droppedColumns(columns, 1)]).toEqual(['size', 'used']);
   expect([...droppedColumns(columns, 2)]).toEqual(['size', 'kind', 'used']);
 });
 
-test('numbers behind a chart sort with gaps last', () => {
+test('a chart’s data table sorts missing values last', () => {
   const numbers = [{ id: 'a', values: [3, null, 1] }];
   expect(sortedIndices([1, 2, 3], numbers, { column: 'a', direction: 'descending' })).toEqual([0, 2, 1]);
   expect(sortedIndices([1, 2, 3], numbers, { column: 'x', direction: 'descending' })).toEqual([2, 1, 0]);

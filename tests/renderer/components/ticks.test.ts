@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decimalsOf, niceRange, niceTicks, roundTicks } from '../../../src-renderer/components/charts/ticks.ts';
 
-test('neighbouring ticks are never written alike', () => {
+test('tick labels are distinct after formatting', () => {
   fc.assert(
     fc.property(
       fc.double({ min: 0, max: 100, noNaN: true }),
@@ -44,7 +44,7 @@ describe('niceTicks', () => {
 });
 
 describe('roundTicks', () => {
-  test('are whole and end at the last round', () => {
+  test('are integers and end at the last round', () => {
     expect(roundTicks(0, 12, 8)).toEqual([0, 2, 4, 6, 8, 10, 12]);
     expect(roundTicks(0, 3, 8)).toEqual([0, 1, 2, 3]);
     expect(roundTicks(0, 12, 4)).toEqual([0, 3, 6, 9, 12]);

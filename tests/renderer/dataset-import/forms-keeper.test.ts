@@ -8,7 +8,7 @@ const formsWith = (title: string) => {
   return { ...forms, task: { ...forms.task, title } };
 };
 
-it('sends the first key press at once and then the newest, and what waits when the page goes away', async () => {
+it('sends the first edit at once and then only the newest, and sendNow flushes a pending edit', async () => {
   const sent: string[] = [];
   const arrivals: (() => void)[] = [];
   const keeper = new FormsKeeper<ReturnType<typeof formsOf>>(async ({ task }) => {

@@ -24,7 +24,7 @@ function viewOf(name: string) {
 }
 
 describe('forms of an import', () => {
-  it('hold what was answered, and give it back unchanged', () => {
+  it('return the saved answers unchanged', () => {
     const view = viewOf('import-sign-off');
     const forms = formsOf(view, 'Elsewhere');
     for (const page of importPages.filter((one) => one !== 'sign-off'))
@@ -32,7 +32,7 @@ describe('forms of an import', () => {
         expect(answer).toEqual(Object.entries(view.answers).find(([name]) => name === step)?.[1]);
   });
 
-  it('are whole where a permission is given later, and not where its study is missing', () => {
+  it('leave the permission page incomplete without a study, and allow the permission to be deferred', () => {
     const forms = formsOf(viewOf('import-fields'), 'Northfield General');
     expect(isWhole('permission', forms)).toBe(false);
     expect(isWhole('permission', { ...forms, permission: { ...forms.permission, when: 'now' } })).toBe(false);
@@ -47,7 +47,7 @@ describe('forms of an import', () => {
     expect(importPages.filter((page) => isPageDone(page, answers))).toEqual(['source', 'fields']);
   });
 
-  it('are not held against facts that their change makes old', () => {
+  it('are not validated against facts that an edit has made stale', () => {
     const view = viewOf('import-identifiers');
     const { reading } = view.facts;
     if (reading === null) throw new TypeError('nothing is read');
@@ -59,10 +59,10 @@ describe('forms of an import', () => {
   });
 });
 
-describe('uses of columns', () => {
+describe('column roles', () => {
   const anyUses = fc.dictionary(fc.constantFrom('a', 'b', 'c', 'd'), fc.constantFrom(...columnUses));
 
-  it('are given to one column each, and to no other column than the one meant', () => {
+  it('belong to one column each after a role is assigned', () => {
     fc.assert(
       fc.property(anyUses, fc.constantFrom('a', 'b', 'c', 'd'), fc.constantFrom(...columnUses), (uses, name, use) => {
         const next = withUse(uses, name, use);
@@ -73,7 +73,7 @@ describe('uses of columns', () => {
     );
   });
 
-  it('are counted once', () => {
+  it('count each column once, as used, kept or dropped', () => {
     fc.assert(
       fc.property(anyUses, (uses) => {
         const { used, kept, dropped } = columnCounts(4, uses);
@@ -84,7 +84,7 @@ describe('uses of columns', () => {
 });
 
 describe('slugOf', () => {
-  it('makes names that commands take', () => {
+  it('makes names that are valid on the command line', () => {
     expect(slugOf('Entlassbriefe Köln 2021–24')).toBe('entlassbriefe-koln-2021-24');
     fc.assert(
       fc.property(fc.string(), (title) => {
@@ -94,7 +94,7 @@ describe('slugOf', () => {
   });
 });
 
-it('names a new dataset after its title, and never like a stored one', () => {
+it('names a new dataset after its title, and avoids the names of stored datasets', () => {
   const { task } = formsOf(importView({}, {}), '');
   const taken = new Set(['falls']);
   expect(withTitle(task, 'Ward notes', taken)).toMatchObject({ title: 'Ward notes', dataset: 'ward-notes' });

@@ -23,7 +23,7 @@ describe('error list', () => {
   it.each([
     ['en', en],
     ['de', de],
-  ])('has words for every code and every area in %s', (_, texts) => {
+  ])('has texts for every code and every area in %s', (_, texts) => {
     for (const { title, todo } of errorRows((name) => texts.errors[name])) {
       expect(title).not.toBe('');
       expect(todo).not.toBe('');
@@ -38,7 +38,7 @@ describe('error list', () => {
     expect(findErrors(rows, 'no such words at all')).toEqual([]);
   });
 
-  it('knows its own codes however they are written, and no other', () => {
+  it('recognises a listed code regardless of case and surrounding spaces, and no unknown code', () => {
     expect(listedCode('CL-MOD-103')).toBe('CL-MOD-103');
     expect(listedCode(' cl-mod-103 ')).toBe('CL-MOD-103');
     expect(listedCode('CL-XYZ-999')).toBeNull();

@@ -7,25 +7,25 @@ import { keyRows } from '../../../src-renderer/features/help/key-rows.ts';
 const keysOf = (rows: ReturnType<typeof keyRows>): readonly string[] => rows.map(({ keys }) => keys);
 
 describe('keyRows', () => {
-  it('has every entry with keys, and none without', () => {
+  it('has one row for each menu entry with a shortcut', () => {
     const withKeys = menus.flatMap(({ entries }) =>
       entries.filter((entry) => entry.kind !== 'separator' && entry.shortcut !== null),
     );
     expect(keyRows(false, false)).toHaveLength(withKeys.length);
   });
 
-  it('writes keys as the platform does', () => {
+  it('uses the platform’s notation for shortcuts', () => {
     expect(keysOf(keyRows(false, false))).toContain('Ctrl+Shift+S');
     expect(keysOf(keyRows(true, false))).toContain('⇧⌘S');
   });
 
-  it('leaves out the keys that a browser keeps for itself', () => {
+  it('omits shortcuts that the browser reserves', () => {
     expect(keysOf(keyRows(false, true))).not.toContain('Ctrl+W');
     expect(keysOf(keyRows(false, true))).not.toContain('Ctrl+=');
     expect(keysOf(keyRows(false, true))).toContain('F6');
   });
 
-  it('names each row by its group and keys only once', () => {
+  it('has no two rows with the same group and shortcut', () => {
     const names = keyRows(false, false).map(({ group, keys }) => `${group} ${keys}`);
     expect(new Set(names).size).toBe(names.length);
   });

@@ -91,7 +91,7 @@ const sentences = allSentences();
 beforeAll(() => initI18n('en'));
 
 describe.each(['en', 'de'])('status sentences in %s', (locale) => {
-  it('exist and need no value that is not given', async () => {
+  it('exist and have no unfilled placeholder', async () => {
     await i18next.changeLanguage(locale);
     for (const { key, values, plural } of sentences.values()) {
       const given = Object.fromEntries(Object.keys(values).map((name) => [name, 'X']));

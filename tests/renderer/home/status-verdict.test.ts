@@ -34,7 +34,7 @@ const input = (change: Partial<StatusInput> = {}): StatusInput => ({
 const keys = ({ verdict, first, second }: RunStatus) => [verdict, first.key, second.map(({ key }) => key).join(' ')];
 const keysOf = (change: Partial<StatusInput>) => keys(runStatus(input(change)));
 
-describe('the verdict on a run under way', () => {
+describe('the status of an active run', () => {
   it('is preparing until a round can begin', () => {
     expect(keysOf({ now: null, summary: summary({ state: 'preparing' }) })).toEqual([
       'preparing',
@@ -45,7 +45,7 @@ describe('the verdict on a run under way', () => {
     expect(keysOf({ now: null, summary: summary({ model: 'other' }) })[1]).toBe('preparingModel');
   });
 
-  it('says that a run goes on, and where, when it is prepared again', () => {
+  it('says that the run is resuming when it is prepared again', () => {
     const again = summary({ state: 'running', roundsDone: 2, isResumed: true });
     expect(keysOf({ now: null, summary: again })).toEqual(['preparing', 'continuing', 'restartingNext']);
     expect(keysOf({ now: runNow({ phase: 'preparing' }), summary: summary({ isResumed: true }) })).toEqual([
@@ -55,7 +55,7 @@ describe('the verdict on a run under way', () => {
     ]);
   });
 
-  it('is on time only by what earlier rounds took', () => {
+  it('says “on time” only if the durations of earlier rounds support it', () => {
     expect(runStatus(input()).lead).toBeNull();
     expect(runStatus(input({ roundRows: [roundRow(1, 20)] })).lead).toMatchObject({ key: 'onTime' });
     // Two thirds are done after 6 seconds: it will take 9, where rounds have taken 5.
@@ -64,7 +64,7 @@ describe('the verdict on a run under way', () => {
     expect(runStatus(input({ roundRows: [roundRow(1, 20)], now: runNow({ hospitals: waiting }) })).lead).toBeNull();
   });
 
-  it('says who is at work while a hospital reports, and that they take turns', () => {
+  it('names the hospital that is training, and says that hospitals take turns', () => {
     const status = runStatus(input());
     expect(keys(status)).toEqual(['onTime', 'round', 'turns roundStarted noEarlierRound']);
     expect(status.first.values).toMatchObject({
@@ -76,14 +76,14 @@ describe('the verdict on a run under way', () => {
     });
   });
 
-  it('says what is usual as soon as a round has ended', () => {
+  it('gives the usual round duration once a round has ended', () => {
     expect(keysOf({ roundRows: [roundRow(1, 20)] })[2]).toContain('usualOne');
     expect(keysOf({ roundRows: [roundRow(1, 20), roundRow(2, 25)] })[2]).toContain('usual');
     expect(usualSeconds([roundRow(1, 25), roundRow(2, 20)])).toEqual({ from: 20, to: 25 });
     expect(usualSeconds([])).toBeNull();
   });
 
-  it('is slow when the round takes much longer than any before and reports still come', () => {
+  it('is slow when the round takes much longer than earlier ones but progress is still reported', () => {
     const late = { roundRows: [roundRow(1, 20)], nowMs: startMs + 31_000 };
     const now = runNow({ lastReportAtMs: startMs + 30_000 });
     const status = runStatus(input({ ...late, now }));
@@ -101,19 +101,19 @@ describe('the verdict on a run under way', () => {
     expect(keysOf({ now, nowMs: startMs + 5000 + 61_000 })[0]).toBe('quiet');
   });
 
-  it('takes as usual what this run has shown', () => {
+  it('tolerates a longer silence if the run has had long silences before', () => {
     const now = runNow({ longestSilenceSeconds: 40 });
     expect(keysOf({ now, nowMs: startMs + 5000 + 79_000 })[0]).toBe('onTime');
     expect(keysOf({ now, nowMs: startMs + 5000 + 81_000 })[2]).toBe('lastHeardStep quietUsual quietNext');
   });
 
-  it('gives measuring and combining, which report rarely, a minute', () => {
+  it('tolerates a minute of silence during testing, which rarely reports progress', () => {
     const now = runNow({ phase: 'testing', step: 0, steps: 0, hospitals: [], hospital: null });
     expect(keysOf({ now, nowMs: startMs + 60_000 })).toEqual(['onTime', 'testing', 'phaseSince']);
     expect(keysOf({ now, nowMs: startMs + 70_000 })).toEqual(['quiet', 'quietPlain', 'lastHeard quietNext']);
   });
 
-  it('names the phase after the rounds', () => {
+  it('names the phases other than a training round', () => {
     const phase = (change: Parameters<typeof runNow>[0]) => keysOf({ now: runNow(change) }).slice(1);
     expect(phase({ phase: 'baseline' })).toEqual(['baseline', 'phaseSince']);
     expect(phase({ phase: 'combining' })).toEqual(['combining', 'phaseSince']);
@@ -123,7 +123,7 @@ describe('the verdict on a run under way', () => {
     expect(phase({ phase: 'saving' })).toEqual(['saving', 'phaseSince']);
   });
 
-  it('says that the server trains where the model is split', () => {
+  it('says that the server is training in a split run', () => {
     const hospitals = runNow().hospitals.map((one) => ({ ...one, state: 'sent' as const }));
     expect(keysOf({ now: runNow({ hospital: null, hospitals }) })[1]).toBe('serverTrains');
     const sending = hospitals.map((one, index) => (index === 2 ? { ...one, state: 'sending' as const } : one));
@@ -135,14 +135,14 @@ describe('the verdict on a run under way', () => {
   });
 });
 
-describe('the verdict when something is wrong', () => {
-  it('is offline when the program behind the window does not answer, whatever it said last', () => {
+describe('the status when something is wrong', () => {
+  it('is offline while the main process is disconnected, whatever the last known state', () => {
     const status = runStatus(input({ link: { isConnected: false, sinceMs: startMs + 1000 } }));
     expect(keys(status)).toEqual(['offline', 'offline', 'offlineNext']);
     expect(status.first.values).toEqual({ since: { kind: 'time', ms: startMs + 1000 } });
   });
 
-  it('is restarting while the isolated process is', () => {
+  it('is restarting while the isolated process restarts', () => {
     expect(keysOf({ enclave: enclave({ state: 'restarting' }) })).toEqual([
       'restarting',
       'restarting',
@@ -163,8 +163,8 @@ describe('the verdict when something is wrong', () => {
   });
 });
 
-describe('the verdict on a run at rest', () => {
-  it('says who stopped it and what can be done', () => {
+describe('the status of an inactive run', () => {
+  it('says whether it was paused, stopped or interrupted, and what to do next', () => {
     const of = (state: Parameters<typeof summary>[0]) => keysOf({ summary: summary(state), now: null });
     expect(of({ state: 'paused', roundsDone: 2 })).toEqual(['paused', 'paused', 'pausedNext']);
     expect(of({ state: 'stopped', roundsDone: 2 })).toEqual(['stopped', 'stopped', 'stoppedNext']);
@@ -172,7 +172,7 @@ describe('the verdict on a run at rest', () => {
     expect(of({ state: 'interrupted', roundsDone: 2 })).toEqual(['interrupted', 'interrupted', 'interruptedNext']);
   });
 
-  it('gives what a finished one found, in the words of its result', () => {
+  it('includes the result of a finished run', () => {
     const done = { state: 'finished' as const, roundsDone: 4, seconds: 82, federated: metrics(0.961) };
     const status = runStatus(input({ summary: summary({ ...done, guessing: 0.51 }), now: null }));
     expect(keys(status)).toEqual(['finished', 'finished', 'finishedDetail took']);
@@ -182,7 +182,7 @@ describe('the verdict on a run at rest', () => {
     expect(keysOf({ summary: summary({ state: 'finished' }), now: null })[1]).toBe('finishedPlain');
   });
 
-  it('has no tick for a result that its numbers do not bear out', () => {
+  it('does not show success for too few test rows, or for a result that does not beat the baselines', () => {
     const of = (change: Parameters<typeof summary>[0]) =>
       keysOf({ summary: summary({ state: 'finished', roundsDone: 4, ...change }), now: null })[0];
     expect(of({ federated: { ...metrics(1), examples: 6 } })).toBe('finishedOpen');
@@ -191,7 +191,7 @@ describe('the verdict on a run at rest', () => {
   });
 });
 
-describe('the verdict on training in one place', () => {
+describe('the status of centralised training', () => {
   const here = (state: RunState) => summary({ kind: 'train', state, hospitals: 0, rounds: 0, roundsDone: 0 });
 
   it('says whether texts are read or trained on', () => {
@@ -206,7 +206,7 @@ describe('the verdict on training in one place', () => {
   });
 
   it.each(['preparing', 'pausing', 'paused', 'stopped', 'interrupted', 'failed', 'finished'] as const)(
-    'speaks of no round and no hospital when it is %s',
+    'mentions no round or hospital when it is %s',
     (state) => {
       const now = state === 'pausing' ? runNow({ phase: 'training', hospitals: [] }) : null;
       const { first, second } = runStatus(input({ summary: here(state), now }));

@@ -11,13 +11,13 @@ const kinds = (state: Partial<WaitingState>, seen: readonly string[] = [], nowMs
   waitingItems({ ...unread, ...state }, seen, nowMs).map(({ kind }) => kind);
 const study = studyView();
 
-it('lists nothing before the state is read, or while everything runs by itself', () => {
+it('lists nothing before the state is loaded, or while nothing needs the user', () => {
   expect(kinds({})).toEqual([]);
   const imports = (['working', 'signed'] as const).map((state) => ({ ...importView({}, {}), state }));
   expect(kinds({ studies: [study], offices: [officeOf(study)], registered: [datasetEntry()], imports })).toEqual([]);
 });
 
-it('puts what other hospitals wait for first, and needs no run', () => {
+it('lists first the tasks that block other hospitals, and works without any run', () => {
   const office = officeOf(study, { counts: [heldCount] });
   const { card } = datasetEntry();
   const other = { officeKey: 'ab'.repeat(32) };
@@ -63,7 +63,7 @@ it('lists an office’s step once, even if it joined as two hospitals', () => {
 it.each([
   ['an invitation', invitedStudy()],
   ['a result', finishedStudy()],
-])('names the hospital of %s only if this computer is several hospitals', (_, view) => {
+])('names the hospital of %s only if this computer acts as several hospitals', (_, view) => {
   const terms = { ...view.terms, title: 'Falls', names: { birch: 'Birch Clinic' } };
   const both = ['alder', 'birch'].map((hospital) => ({ ...view, terms, hospital, id: hospital }));
   const titles = (studies: WaitingState['studies']) =>

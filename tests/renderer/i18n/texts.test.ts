@@ -36,7 +36,7 @@ const english = new Map(leaves({ ...en, shared: sharedEn, reports: reportsEn, fa
 const german = leaves({ ...de, shared: sharedDe, reports: reportsDe, failures: failuresDe });
 
 describe('German', () => {
-  test.each(german)('%s has the English arguments', (key, text) => {
+  test.each(german)('%s has the same arguments as in English', (key, text) => {
     const source = english.get(key);
     // Plural forms that English does not have take the arguments of its “other”.
     const fallback = english.get(key.replace(/_[a-z]+$/, '_other'));
@@ -44,14 +44,14 @@ describe('German', () => {
     expect(argumentsOf(text)).toEqual(argumentsOf(source ?? fallback ?? ''));
   });
 
-  test('has the components, the common words and the reports whole', () => {
+  test('has every key of the components, common and reports sections', () => {
     const keys = new Set(german.map(([key]) => key));
     const wanted = [...english.keys()].filter((key) => /^(?:common|components|reports)\./.test(key));
     expect(wanted.filter((key) => !keys.has(key))).toEqual([]);
   });
 });
 
-test('the reports name each of their keys', () => {
+test('every key of the report texts appears in the reports’ source code', () => {
   const files = globSync(join(import.meta.dirname, '../../../src-enclave/reports/**/*.ts'));
   const named = new Set(files.flatMap((file) => readFileSync(file, 'utf8').split(/\W+/)));
   // These groups are indexed by a value whose type is defined outside the reports.
@@ -65,7 +65,7 @@ test('no text is empty or holds two spaces', () => {
 });
 
 // These words make promises that nobody can keep.
-test('no text uses a word we never use', () => {
+test('no English text contains a banned phrase', () => {
   const never = /HIPAA compliant|GDPR compliant|\banonymous\b|unbreakable|\btrusted\b|Something went wrong|Oops/i;
   expect([...english].filter(([, text]) => never.test(text))).toEqual([]);
 });

@@ -15,7 +15,7 @@ import type { Job } from '../../../src-main/contract/index.ts';
 import { summary } from '../records.ts';
 
 describe('runs with an adapter', () => {
-  it('are those that finished or rest after a combined round', () => {
+  it('are those that finished, or stopped after at least one round', () => {
     const runs = [
       summary({ id: 'finished', state: 'finished', roundsDone: 4 }),
       summary({ id: 'stopped', state: 'stopped', roundsDone: 1 }),
@@ -25,14 +25,14 @@ describe('runs with an adapter', () => {
     expect(runsWithAdapter(runs).map(({ id }) => id)).toEqual(['finished', 'stopped']);
   });
 
-  it('can be tried whatever the task, once it is known', () => {
+  it('can be tried for any known task', () => {
     const runs = (['pair', 'classification', 'context', 'generation', null] as const).map((task) =>
       summary({ id: String(task), task, state: 'finished', roundsDone: 4 }),
     );
     expect(runsToTry(runs).map(({ id }) => id)).toEqual(['pair', 'classification', 'context', 'generation']);
   });
 
-  it('cannot be tried while one trains, but while one is paused', () => {
+  it('cannot be tried while a run is training, which excludes paused runs', () => {
     expect(isTraining([summary({ state: 'paused' }), summary({ state: 'finished' })])).toBe(false);
     for (const state of ['preparing', 'running', 'pausing'] as const)
       expect(isTraining([summary({ state })])).toBe(true);
@@ -53,7 +53,7 @@ describe('jobs that ended', () => {
     failure: null,
   });
 
-  it('are told of once: not those that had ended, nor those first seen at their end', () => {
+  it('are reported once, and only if they were seen in progress before', () => {
     const before = [job('a', 'downloading'), job('b', 'checking'), job('c', 'done'), job('d', 'copying')];
     const now = [job('a', 'done'), job('b', 'failed'), job('c', 'done'), job('d', 'copying'), job('e', 'done')];
     expect(newlyEnded(before, now).map(({ id }) => id)).toEqual(['a', 'b']);
@@ -62,12 +62,12 @@ describe('jobs that ended', () => {
 });
 
 describe('facts of a model', () => {
-  it('claim a licence only for what ships with Cloister', () => {
+  it('state a licence only for models that ship with Cloister', () => {
     expect(licenceOf({ name: 'minilm-med', isEmbedded: true })).toBe('Apache 2.0');
     expect(licenceOf({ name: 'minilm-med', isEmbedded: false })).toBeNull();
   });
 
-  it('name the family as people do, and an unknown one as its file does', () => {
+  it('use the family’s display name, or the raw name if the family is unknown', () => {
     expect(['bert', 'llama', 'mamba'].map(familyOf)).toEqual(['BERT', 'Llama', 'mamba']);
   });
 });
@@ -81,7 +81,7 @@ describe('a hub id', () => {
     expect(looksLikeHubId(text)).toBe(false);
   });
 
-  it('comes from a host, without the rest of its address', () => {
+  it('has its hub shown as the host of the mirror’s URL', () => {
     expect(hostOf('https://models.hospital.example:8443/hf')).toBe('models.hospital.example:8443');
     expect(hostOf('no address')).toBe('no address');
   });

@@ -20,7 +20,7 @@ describe('the form of a new model', () => {
     expect(isWhole(problemsOf(fields({ way: 'hub', chosenName: null, repo: 'org/name' })))).toBe(true);
   });
 
-  it('asks for what is missing on the chosen way, and for nothing of the others', () => {
+  it('requires only the fields of the chosen source', () => {
     expect(problemsOf(fields({ chosenName: null }))).toEqual({ chosen: 'chooseFolderFirst', name: null, repo: null });
     expect(problemsOf(fields({ way: 'gguf', chosenName: null })).chosen).toBe('chooseFileFirst');
     expect(problemsOf(fields({ way: 'hub', chosenName: null }))).toEqual({
@@ -30,19 +30,19 @@ describe('the form of a new model', () => {
     });
   });
 
-  it('refuses a file that is not called .gguf, and a name that no model may have', () => {
+  it('refuses a file without the .gguf extension, and an invalid model name', () => {
     expect(problemsOf(fields({ way: 'gguf', chosenName: 'model.bin' })).chosen).toBe('notAGguf');
     expect(problemsOf(fields({ name: '../model' })).name).toBe('nameError');
     expect(problemsOf(fields({ name: ' my-model_2.1 ' })).name).toBeNull();
   });
 
-  it('has words for every problem in both languages', () => {
+  it('has a message for every problem in both languages', () => {
     for (const { models } of [en, de])
       for (const problem of ['chooseFolderFirst', 'chooseFileFirst', 'notAGguf', 'nameError', 'repoError'] as const)
         expect(models.adding[problem]).toMatch(/\.$/);
   });
 
-  it('takes an empty field as not said', () => {
+  it('treats a blank field as null', () => {
     expect([orNull('  '), orNull(' a ')]).toEqual([null, 'a']);
   });
 });

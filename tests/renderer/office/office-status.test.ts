@@ -10,7 +10,7 @@ const withView = (change: Partial<OfficeView>, state: OfficeRecord['state'] = 'c
   return officeRecord({ state, view: view && { ...view, ...change } });
 };
 
-it('names whom a study waits for, since when, and when it goes on without them', () => {
+it('names the hospitals that a study is waiting for, since when, and when it continues without them', () => {
   expect(officeStatus(officeRecord())).toMatchObject({
     tone: 'onTime',
     first: { key: 'waits', round: 2, rounds: 3, names: ['cedar'] },
@@ -35,12 +35,12 @@ it.each([
     'diskFull',
     'running',
   ],
-])('says so of one that is %s', (_what, record, first, state) => {
+])('reports the status of a study that is %s', (_what, record, first, state) => {
   expect(officeStatus(record).first.key).toBe(first);
   expect(officeState(record)).toBe(state);
 });
 
-it('neither announces nor allows to continue without a hospital that every sum needs', () => {
+it('neither announces nor allows continuing without a hospital that an unattested study needs', () => {
   const study = unattested(studyView());
   const shown = { hospitals: officeRecord().view?.hospitals ?? [] };
   const record = officeOf(study, shown);

@@ -5,7 +5,7 @@ import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
 import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/screens/study-views.ts';
 import { unattested } from '../../support/screens/unattested-scenarios.ts';
 
-it('says of each way to train together what the server’s operator, the other hospitals and the office see', () => {
+it('says what the server’s operator, the other hospitals and the office see in each training mode', () => {
   const of = (study: ReturnType<typeof hardwareStudy>) => Object.values(seenBy(study));
   expect(of(hardwareStudy())).toEqual(['operatorSealed', 'othersRounds', 'officeCounts']);
   expect(of(invitedStudy())).toEqual(['operatorAll', 'othersRounds', 'officeCounts']);
@@ -17,7 +17,7 @@ it('says of each way to train together what the server’s operator, the other h
   expect(of(keptStudy())).toEqual(['operatorAll', 'othersKept', 'officeKept']);
 });
 
-it('takes what the server reads from the table of disclosures', () => {
+it('derives the description of what the server sees from the table of disclosures', () => {
   const steps = { leastRows: 4, passes: 1, fitted: [], rates: {}, restarts: 1 };
   const view = ({ terms }: ReturnType<typeof hardwareStudy>, hasNoise: boolean, language: 'en' | 'de' = 'en') =>
     renderMessage(describeServerView({ ...terms, steps }, { hasNoise }), language);
@@ -32,7 +32,7 @@ it('takes what the server reads from the table of disclosures', () => {
   );
 });
 
-it('leaves less to guess with more noise', () => {
+it('estimates a lower membership inference accuracy for a smaller ε', () => {
   const [loose = 0, strict = 0] = [8, 1].map(correctGuessesPerHundred);
   expect(strict).toBeGreaterThan(50);
   expect(loose).toBeGreaterThan(strict);

@@ -21,7 +21,7 @@ it.each<[readonly Move[], string]>([
   [['next-sentence', 'next-sentence', 'extend', 'extend'], '肺炎'],
   [['next-sentence', 'next-sentence', 'next-sentence', 'next', 'next'], 'text'],
   [['next-sentence', 'next', 'previous-sentence'], 'HER2'],
-])('selects with the moves %j the words "%s"', (moves, words) => {
+])('the moves %j select "%s"', (moves, words) => {
   const start = moveSelection(texts, null, 'next');
   expect(wordsAt(moves.reduce((place, move) => moveSelection(texts, place, move), start))).toBe(words);
 });
@@ -36,7 +36,7 @@ it.each([
   expect(wordsAt(wholeWords(texts, { field: 'first', start, end: start + dragged.length }))).toBe(words);
 });
 
-it('cuts a text at overlapping marks without losing any of it', () => {
+it('splits a text at overlapping marks without losing any of it', () => {
   const site = { start: 2, end: 10 };
   const side = { start: 2, end: 6 };
   expect(markedParts('a left hip.', [site, side]).map(({ text, marks }) => [text, marks])).toEqual([

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { acceleratorState, anyAcceleratorState } from '../../../src-renderer/features/runs/accelerator-state.ts';
 import { studyView } from '../../support/screens/study-views.ts';
 
-it('an accelerator is there for a shielded run only, and as long as that is at work', () => {
+it('only a shielded run has an accelerator state, which follows the state of the run', () => {
   expect(acceleratorState(null)).toBe('none');
   expect(acceleratorState({ method: 'federated', state: 'running' })).toBe('none');
   expect(acceleratorState({ method: 'shielded', state: 'preparing' })).toBe('starting');
@@ -11,7 +11,7 @@ it('an accelerator is there for a shielded run only, and as long as that is at w
   expect(acceleratorState({ method: 'shielded', state: 'finished' })).toBe('none');
 });
 
-it('is at work for a study that uses one, while its process is there', () => {
+it('the accelerator is shown as working while a study that uses one is running', () => {
   const study = studyView();
   const agreement = study.agreement && { ...study.agreement, accelerator: { address: null } };
   expect(anyAcceleratorState(null, [study])).toBe('none');

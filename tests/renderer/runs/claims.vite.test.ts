@@ -48,7 +48,7 @@ it.each([
   ['guessing', { examples: 100, rouge1: 0.2 }],
   [undefined, { examples: 100, rouge1: 0.4 }],
   [undefined, { examples: 100, accuracy: 0.8, commonest: 0.5 }],
-])('has the doubt %s about the pooled result %j', (kind, model) => {
+])('attaches the caveat %s to the pooled result %j', (kind, model) => {
   const pooled = { model, baseline: { examples: model.examples, rouge1: 0.3 } };
   const rest = { fewest: 3, awaited: [], deadline: null, hospitals: ['a', 'b', 'c'], byHospital: [] };
   expect(describeCount({ topic: 'results', state: 'done', pooled, ...rest }, sampleTerms(), 'en').doubt?.kind).toBe(

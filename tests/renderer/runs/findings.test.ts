@@ -14,7 +14,7 @@ const finished = (id: string, accuracy: number, alone?: number) =>
   });
 
 describe('the finding of a run', () => {
-  it('gives a green tick to what its numbers show alone', () => {
+  it('gets a green tick only if the numbers support it', () => {
     const ticked = (['gain', 'noGain', 'measured', 'perplexity'] as const).map(
       (kind) => finishedLook({ kind }).verdict,
     );
@@ -28,7 +28,7 @@ describe('the finding of a run', () => {
     [0.74, 0.75, 'noGain'],
     [0.75, 0.74, 'noGain'],
     [0.5, 0.8, 'worse'],
-  ])('together %d, alone %d is %s', (together, alone, kind) => {
+  ])('federated %d against local-only %d is %s', (together, alone, kind) => {
     expect(findingOf(finished('a', together, alone))).toMatchObject({
       kind,
       together: { share: together },
@@ -36,14 +36,14 @@ describe('the finding of a run', () => {
     });
   });
 
-  it('is the measurement alone where nobody was trained alone', () => {
+  it('is a plain measurement if there is no local-only baseline', () => {
     expect(findingOf(finished('a', 0.9))).toMatchObject({
       kind: 'measured',
       measured: { share: 0.9, examples: 600 },
     });
   });
 
-  it('is a perplexity where text is generated, and nothing before the end', () => {
+  it('is a perplexity for text generation, and none before the run ends', () => {
     const generated = summary({ test: { examples: 40, loss: 2, perplexity: 7.4 } });
     expect(findingOf(generated)).toEqual({
       kind: 'perplexity',
@@ -55,14 +55,14 @@ describe('the finding of a run', () => {
     expect(findingOf(summary())).toEqual({ kind: 'none' });
   });
 
-  it('compares what was right on the same rows, where that is known', () => {
+  it('compares federated and local-only accuracy on the same rows if paired counts are available', () => {
     const local = { ...metrics(0.79), examples: 300, besideShared: { onlyThis: 6, onlyShared: 54 } };
     const finding = findingOf({ ...finished('a', 0.97), localOnly: local });
     expect(finding).toMatchObject({ kind: 'gain', alone: { share: 0.79, examples: 300 } });
     expect(finding.kind === 'gain' ? finding.together.share : 0).toBeCloseTo(0.95, 9);
   });
 
-  it('is that nothing can be said from few test rows, whatever they show', () => {
+  it('is inconclusive with too few test rows, whatever the scores', () => {
     expect(findingOf({ federated: { ...metrics(1), examples: 6 }, localOnly: metrics(0.5) })).toEqual({
       kind: 'few',
       measured: { share: 1, examples: 6 },

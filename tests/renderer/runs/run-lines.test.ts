@@ -36,7 +36,7 @@ describe('the lines of a run', () => {
     expect(lastCombined(lines)).toMatchObject({ round: 1, value: 0.7, metrics: { examples: 200 } });
   });
 
-  it('grow with the array that is extended in place', () => {
+  it('include points that were appended to the same array', () => {
     const growing = [...points];
     expect(lastCombined(runLines(growing, 'accuracy'))?.round).toBe(1);
     growing.push(point(2, null, 0.8));
@@ -48,19 +48,19 @@ describe('the lines of a run', () => {
     ).toEqual([0.5, 1 - 0.7, 1 - 0.8]);
   });
 
-  it('are those on test rows where nothing was held out', () => {
+  it('use the test set if there is no validation set', () => {
     const tested = [point(0, null, 0.5, { split: 'test' }), point(1, null, 0.6, { split: 'test' })];
     expect(lastCombined(runLines(tested, 'accuracy'))).toMatchObject({ round: 1, value: 0.6 });
   });
 
-  it('are none where the metric was not measured', () => {
+  it('are empty for a metric that was not measured', () => {
     expect(runLines(points, 'perplexity')).toEqual([]);
     expect(lastCombined([])).toBeNull();
   });
 });
 
 describe('the numbers of a chart', () => {
-  it('have a gap where somebody was not measured', () => {
+  it('have a gap for a round in which a series was not measured', () => {
     const lines = runLines([point(1, 'hospital-1', 0.6), point(0, null, 0.5), point(2, null, 0.7)], 'accuracy');
     expect(lineNumbers(lines, names)).toEqual({
       x: [0, 1, 2],
@@ -71,7 +71,7 @@ describe('the numbers of a chart', () => {
     });
   });
 
-  it('give a hospital the same look whoever was measured first', () => {
+  it('give a hospital the same style regardless of the order of measurement', () => {
     expect(styleOf('hospital-3', 0)).toBe(2);
     expect(styleOf('St. Elsewhere', 4)).toBe(4);
   });

@@ -33,7 +33,7 @@ describe('the figures of a run', () => {
       ]),
     );
 
-  it('say what they rest on', () => {
+  it('include the row counts and confidence intervals behind them', () => {
     const figures = figuresOf(finished, null);
     expect(figures.get('accuracy')).toMatch(/^97\.0% \| 582 of 600 test rows correct · 95% interval 95–99%$/);
     expect(figures.get('gain')).toMatch(
@@ -43,7 +43,7 @@ describe('the figures of a run', () => {
     expect(figures.get('time')).toMatch(/^96\u00a0s/);
   });
 
-  it('of one that is not finished say how far it is, and no result', () => {
+  it('are pending for an unfinished run, with the latest validation accuracy', () => {
     const run = summary({ state: 'stopped', roundsDone: 2 });
     const figures = figuresOf(run, record({ summary: run, points: [point(2, null, 0.8)] }));
     expect(figures.get('accuracy')).toMatch(
@@ -53,13 +53,13 @@ describe('the figures of a run', () => {
     expect(figures.has('time')).toBe(false);
   });
 
-  it('say that training alone was not measured', () => {
+  it('show the gain as not measured without a local-only baseline', () => {
     expect(figuresOf({ ...finished, localOnly: null }, null).get('gain')).toMatch(/^not measured/);
   });
 });
 
 describe('the rows of hospitals', () => {
-  it('have what each had and reached, and all together last', () => {
+  it('give each hospital’s row count and results, with the total last', () => {
     const hospitals = [
       { id: 'hospital-1', examples: 400, labelCounts: [100, 300] },
       { id: 'hospital-2', examples: 100, labelCounts: [100, 0] },
@@ -103,7 +103,7 @@ describe('the rows of hospitals', () => {
 });
 
 describe('the settings of a run', () => {
-  it('read as words', () => {
+  it('are formatted as readable text', () => {
     expect(describePartition('dirichlet:0.5', i18next.t, format)).toBe('different (Dirichlet, α 0.5)');
     expect(describePartition('iid', i18next.t, format)).toBe('similar: rows assigned at random');
     expect([0.02, 0.015, 1, 5e-5].map((rate) => describeRates(rate, format))).toEqual([

@@ -30,7 +30,7 @@ const addresses = [
 ];
 
 describe('mirrorProblem', () => {
-  it.each(addresses)('agrees with the contract about %s', (address) => {
+  it.each(addresses)('agrees with the contract’s schema on whether %s is valid', (address) => {
     expect(mirrorProblem(address) === null).toBe(mirrorSchema.safeParse(address).success);
   });
 
@@ -42,7 +42,7 @@ describe('mirrorProblem', () => {
     ['https://name:word@hub.example.org', 'hasCredentials'],
     ['https://hub.example.org?token=1', 'hasQuery'],
     [`https://hub.example.org/${'a'.repeat(600)}`, 'tooLong'],
-  ])('says of "%s" what is wrong: %s', (address, problem) => {
+  ])('classifies "%s" as %s', (address, problem) => {
     expect(mirrorProblem(address)).toBe(problem);
   });
 

@@ -12,18 +12,18 @@ const records = [consent];
 const fit = (change: Partial<typeof card>, permissions = entry.permissions, of: typeof record | null = record) =>
   fitOf({ card: { ...card, ...change }, permissions }, study, of, { records, atMs: Date.UTC(2026, 10, 27) });
 
-describe('which datasets a study may learn from', () => {
-  it('takes no permission for work on this computer for one under these terms', () => {
+describe('which datasets fit a study', () => {
+  it('does not count a permission for local work as one for the study’s terms', () => {
     expect(fit({}, entry.permissions, triageStudy)).toEqual({ kind: 'fits', permission: null });
   });
 
-  it('fits with its permission, or with none yet', () => {
+  it('a dataset fits whether or not it already has a permission', () => {
     expect(fit({})).toMatchObject({ kind: 'fits', permission: { kind: 'permitted' } });
     expect(fit({}, [])).toEqual({ kind: 'fits', permission: null });
     expect(fit({}, entry.permissions, null)).toEqual({ kind: 'fits', permission: null });
   });
 
-  it('fits whatever its answers are called, and not for another task or use', () => {
+  it('a dataset fits with different label names, but not with another task or permitted use', () => {
     expect(fit({ task: 'generation' })).toEqual({ kind: 'other-task' });
     expect(fit({ labels: ['false', 'perhaps'] })).toMatchObject({ kind: 'fits' });
     expect(fit({ permittedUse: [{ code: 'DUO:0000016', value: null }] }, [])).toEqual({

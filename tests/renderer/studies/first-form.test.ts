@@ -9,7 +9,7 @@ import { officeRecord } from '../../support/screens/office-scenarios.ts';
 import { studyView } from '../../support/screens/study-views.ts';
 import { consent } from '../../support/screens/governance-samples.ts';
 
-it('fills in what the user looked for, and the hospital that signed for another dataset', () => {
+it('prefills the finding that the user searched for, and the hospital from another dataset’s consent record', () => {
   const card = { ...datasetEntry().card, dataset: 'unsigned', labels: ['no', 'yes'] };
   const finding = { description: 'pleural effusion', purpose: 'To find it.' };
   expect(
@@ -26,7 +26,7 @@ it('fills in what the user looked for, and the hospital that signed for another 
   });
 });
 
-it('prefers the form that the schema declares to the one that depends on the rows', () => {
+it('prefers the form that the schema declares to the one inferred from the rows', () => {
   const formWith = (decimals: number) => ({ fields: [{ name: 'weight', type: 'number' as const, decimals }] });
   const card = { ...datasetEntry().card, form: formWith(1) };
   const known = { run: null, plan: null, finding: null, records: [], offices: [], models: [] };

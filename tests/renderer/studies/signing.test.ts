@@ -10,7 +10,7 @@ import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { recordSchema } from '../../../src-enclave/common/schemas/datasets/records.ts';
 
-it('asks nothing twice, makes no second study of a title, and permits the terms that were signed for', async () => {
+it('prefills known answers, reuses a study with the same title, and permits only the signed terms', async () => {
   const folder = temporaryFolder();
   const data = await openStewardData(folder);
   onTestFinished(() => data.close());

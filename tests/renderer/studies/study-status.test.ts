@@ -98,7 +98,7 @@ describe('the status of a study', () => {
     ['paused', { ...studyView(), state: 'paused' }, ['paused', 'paused', 'pausedNext']],
     ['finished', finishedStudy(), ['finished', 'finished', 'finishedDetail', 'finishedNext']],
     ['left', { ...studyView(), state: 'left', leftAtMs: nowMs }, ['idle', 'left', 'leftSince']],
-  ])('says it of one that is %s, with words for each part', (_, study, keys) => {
+  ])('is described for a study that is %s, with a text for each part', (_, study, keys) => {
     expect(statusOf(study)).toEqual(keys);
     const { first, second } = studyStatus(study, nowMs);
     const words: Readonly<Record<string, string>> = en.studies.status;
@@ -111,8 +111,8 @@ describe('the status of a study', () => {
   });
 });
 
-describe('the gate', () => {
-  it('is open only to a server whose evidence was accepted, and says when that proves nothing', () => {
+describe('the network connection', () => {
+  it('is shown as open only after attestation, and as simulated if the attestation is simulated', () => {
     expect(connectionSummaryOf([])).toEqual({ state: 'closed' });
     expect(connectionSummaryOf([invitedStudy()])).toEqual({ state: 'closed' });
     expect(connectionSummaryOf([hardwareStudy()])).toEqual({ state: 'open', servers: 1 });
@@ -126,7 +126,7 @@ describe('the gate', () => {
     expect(connectionSummaryOf([{ ...studyView(), state: 'left' }])).toEqual({ state: 'closed' });
   });
 
-  it('and the status bar show the study that goes on, before one that has ended', () => {
+  it('and the status bar prefer a running study to one that has ended', () => {
     const running = studyView({ id: 'running' });
     expect(currentStudy([finishedStudy(), running], 0)?.id).toBe('running');
     expect(currentStudy([finishedStudy()], nowMs)?.state).toBe('finished');
@@ -137,8 +137,8 @@ describe('the gate', () => {
   });
 });
 
-describe('the chain of checks', () => {
-  it('names a refusal by the check that failed, each with words and a public code', () => {
+describe('the attestation checks', () => {
+  it('map each failed check to a public error code with a text', () => {
     for (const id of checkIds) {
       const code = refusalCode({ atMs: 0, code: 'x', checks: [{ id, verdict: 'failed' }] });
       expect(Object.keys(publicCodes)).toContain(code);
@@ -150,7 +150,7 @@ describe('the chain of checks', () => {
     expect(of('policy-expired')).toBe('policy-refused');
   });
 
-  it('shows what held before, and what was never reached', () => {
+  it('show which checks passed before the failure, and which were never run', () => {
     const { refusal } = refusedStudy().progress;
     expect(refusedSteps(refusal ?? { checks: [] }).map(({ outcome }) => outcome)).toEqual([
       ...Array.from({ length: 5 }, () => 'held'),
@@ -160,7 +160,7 @@ describe('the chain of checks', () => {
     ]);
   });
 
-  it('has what was not checked among what is not proved, and nothing in both', () => {
+  it('list skipped checks as unproved, separately from the proved ones', () => {
     const proof = studyView().progress.proof ?? { checks: [] };
     expect(provedSteps(proof)).toEqual(['connection']);
     expect(openSteps(proof)).toHaveLength(7);
@@ -173,7 +173,7 @@ describe('the chain of checks', () => {
 });
 
 describe('columns', () => {
-  it('are guessed only where one name fits one of them, and complete only when each is chosen once', () => {
+  it('are suggested only if exactly one name matches, and complete only if each role has its own column', () => {
     expect(suggestColumns('pair', ['pid', 'chq', 'faq', 'entails'])).toEqual({
       text: 'chq',
       pair: 'faq',
@@ -189,7 +189,7 @@ describe('columns', () => {
 });
 
 describe('numbers of a study', () => {
-  it('count a round as done when it is combined, and as contributed when this hospital is in it', () => {
+  it('count a round as done once aggregated, and as contributed if this hospital took part', () => {
     const { progress } = studyView();
     expect(roundsDone({ progress })).toBe(2);
     expect(roundsContributed({ progress })).toBe(1);
@@ -203,7 +203,7 @@ describe('numbers of a study', () => {
   });
 });
 
-it('names whom the server waits for, however long this hospital has had nothing to do', () => {
+it('names the hospitals that the server is waiting for, however long this hospital has been idle', () => {
   const waiting = { hospitals: ['cedar'], others: 0, sinceMs: nowMs - 130_000, deadlineMs: nowMs + 470_000 };
   const study = during({ phase: 'training', lastReportMs: nowMs - 127_000, waiting });
   expect(statusOf(study)).toEqual(['serverSilent', 'waitsFor', 'preparingSince', 'waitsUntil']);

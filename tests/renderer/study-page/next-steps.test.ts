@@ -61,7 +61,7 @@ it.each<readonly [string, StudyView, OfficeRecord, readonly string[], 'office' |
   expect(leadingOffice(roles) === null ? 'hospital' : 'office').toBe(leader);
 });
 
-it('asks nothing of a hospital whose office is elsewhere, or whose invitation has expired', () => {
+it('lists no steps for a hospital if only a remote office can act, or its invitation has expired', () => {
   const held = { ...study, progress: { ...study.progress, counts: [heldCount] } };
   expect(nextSteps(rolesOfHospital(held, []), pictureNowMs)).toEqual([]);
   expect(nextSteps(rolesOfHospital(invitedStudy(), []), Date.parse(study.invitedUntil))).toEqual([]);

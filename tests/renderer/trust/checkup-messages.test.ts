@@ -53,7 +53,7 @@ const cases = ids.flatMap((id) =>
 beforeAll(() => initI18n('en'));
 
 describe.each(['en', 'de'] as const)('a check-up in %s', (locale) => {
-  it.each(cases)('has words for %s when it is %s (%s)', async (id, verdict, cause) => {
+  it.each(cases)('has texts for %s when it is %s (%s)', async (id, verdict, cause) => {
     await changeLocale(locale);
     const words = checkMessages(line(id, verdict, cause), sayWith(i18next.t), createFormat(locale));
     const { title, found, why, fix } = words;
@@ -66,7 +66,7 @@ describe.each(['en', 'de'] as const)('a check-up in %s', (locale) => {
     expect(fix !== null).toBe(verdict === 'caution' || verdict === 'failed');
   });
 
-  it('has no words that no cause leads to', () => {
+  it('has no unused texts', () => {
     const { lines } = { en, de }[locale].trust.checkup;
     for (const id of ids.filter(hasCauses)) {
       const { title, why, fix, ...byVerdict } = lines[id];
@@ -82,13 +82,13 @@ describe.each(['en', 'de'] as const)('a check-up in %s', (locale) => {
 });
 
 describe('the lines of a check-up', () => {
-  it('show sizes and counts as people read them', async () => {
+  it('show sizes in human-readable units', async () => {
     await changeLocale('en');
     const { found } = checkMessages(line('disk', 'caution'), sayWith(i18next.t), createFormat('en'));
     expect(found).toContain('Only 1.4 GB is free');
   });
 
-  it('say how far a clock is off, and how far it may be', async () => {
+  it('give a clock’s offset and the permitted limit', async () => {
     const words = async (locale: 'en' | 'de', offMs: number): Promise<string> => {
       await changeLocale(locale);
       const off = { ...line('clock', 'proved', 'behind'), args: { host, offMs, limitMs: 60_000 } };
@@ -99,7 +99,7 @@ describe('the lines of a check-up', () => {
     expect(await words('de', 4000)).toBe('Diese Uhr geht gegenüber study.example.org:7443 4 s nach (Grenze: 60 s).');
   });
 
-  it('stand with what needs somebody first, else in their order', () => {
+  it('are sorted with problems first, and otherwise keep their order', () => {
     const lines = [
       line('engine', 'proved'),
       line('clock', 'not-checked'),
@@ -109,13 +109,13 @@ describe('the lines of a check-up', () => {
     expect(sortLines(lines).map(({ id }) => id)).toEqual(['disk', 'engine', 'memory', 'clock']);
   });
 
-  it('are summed up by the worst of them', () => {
+  it('are summarised by the worst verdict', () => {
     expect(summaryOf([line('disk', 'caution'), line('engine', 'failed')])).toEqual({ kind: 'failed', count: 1 });
     expect(summaryOf([line('disk', 'caution'), line('memory', 'caution')])).toEqual({ kind: 'caution', count: 2 });
     expect(summaryOf([line('engine', 'proved'), line('clock', 'not-checked')])).toEqual({ kind: 'good', count: 0 });
   });
 
-  it('never show a check that was not made as passed', () => {
+  it('never show a skipped check as passed', () => {
     expect(shapeOf(line('clock', 'not-checked'))).toBe('notChecked');
   });
 });

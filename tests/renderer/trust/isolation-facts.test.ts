@@ -22,7 +22,7 @@ const kindsOf = (isolation: Isolation): Readonly<Record<string, string>> =>
   Object.fromEntries(isolationFacts(isolation).map(({ id, kind }) => [id, kind]));
 
 describe('the facts of the isolation', () => {
-  it('are proved only where it is known', () => {
+  it('are shown as proved only if they are known to hold', () => {
     expect(kindsOf(today)).toEqual({
       isSeparateProcess: 'proved',
       isEnvironmentScrubbed: 'proved',
@@ -35,13 +35,13 @@ describe('the facts of the isolation', () => {
     });
   });
 
-  it('take a key of software for no proof, and changed files for a failure', () => {
+  it('treat a software key as unproved, and changed files as a failure', () => {
     expect(kindsOf({ ...today, deviceKey: 'software' })['deviceKey']).toBe('unproved');
     expect(kindsOf({ ...today, deviceKey: 'tpm' })['deviceKey']).toBe('proved');
     expect(kindsOf({ ...today, areFilesUnchanged: false })['areFilesUnchanged']).toBe('failed');
   });
 
-  it('have words in both languages, whatever is known', () => {
+  it('have texts in both languages for each state', () => {
     const all = [
       today,
       { ...today, deviceKey: 'software', areFilesUnchanged: true },

@@ -47,7 +47,7 @@ const words = (markup: string): string =>
     .replaceAll('\u00a0', ' ')
     .replaceAll(/\s+/g, ' ');
 
-it('says what a crash or a restored copy has cost, as the studies of the book told it', () => {
+it('shows the latest warning about a crash or a restored copy from the studies that use the book', () => {
   const study = studyView();
   const agreement = study.agreement && { ...study.agreement, padBook: padBook().id };
   const warnings = [
@@ -64,7 +64,7 @@ it('says what a crash or a restored copy has cost, as the studies of the book to
 });
 
 describe.each<Locale>(['en', 'de', 'en-XA'])('a pad book in %s', (locale) => {
-  it.each(states)('that is %s has words for it and no open argument', (state) => {
+  it.each(states)('that is %s renders without a missing text or an unfilled placeholder', (state) => {
     const markup = render(padBook({ state }), { locale, roundBytes: 1_126_000 });
     expect(markup).not.toContain('trust.pad');
     expect(markup).not.toContain('{{');
@@ -73,7 +73,7 @@ describe.each<Locale>(['en', 'de', 'en-XA'])('a pad book in %s', (locale) => {
 });
 
 describe('a pad book', () => {
-  it('says what is left and how many rounds that is', () => {
+  it('shows the remaining bytes and how many rounds they cover', () => {
     const text = words(render(padBook(), { roundBytes: 1_126_000 }));
     expect(text).toContain('Pad book PB-3f9c01ab');
     expect(text).toContain(
@@ -83,17 +83,17 @@ describe('a pad book', () => {
     expect(text.indexOf('Remaining for sending')).toBeLessThan(text.indexOf('Remaining for receiving'));
   });
 
-  it('leaves the rounds out where their size is not known', () => {
+  it('omits the rounds if their size is unknown', () => {
     expect(words(render(padBook()))).toContain('Remaining for sending: 20.6 of 32 GB. ');
   });
 
-  it('leads with the smaller figure', () => {
+  it('shows the direction with fewer remaining bytes first', () => {
     const text = words(render(padBook({ leftToReceive: 4e9 }), { roundBytes: 1e6 }));
     expect(text).toContain('Remaining for receiving: 4 of 32 GB, enough for about 4,000 rounds');
     expect(text.indexOf('Remaining for receiving')).toBeLessThan(text.indexOf('Remaining for sending'));
   });
 
-  it('has a meter for each way, with its number', () => {
+  it('has a labelled meter for each direction, with its value', () => {
     const markup = render(padBook()).replaceAll('\u00a0', ' ');
     expect(markup).toContain('aria-label="Remaining for sending"');
     expect(markup).toContain('aria-valuetext="20.6 of 32 GB"');
@@ -109,7 +109,7 @@ describe('a pad book', () => {
     expect(words(render({ ...low, leftToReceive: 1e9 }))).toContain('1 GB remain for receiving. Ask the study office');
   });
 
-  it('that is used up says that sending has stopped, and offers the next where folders can be chosen', () => {
+  it('that is used up says that sending has stopped, and offers to add another if a folder dialog is available', () => {
     const empty = padBook({ state: 'empty', leftToSend: 0 });
     expect(words(render(empty))).toContain(
       'Pad book PB-3f9c01ab is used up, so sending has stopped. Cloister does not continue with AES-256 alone.',
@@ -124,7 +124,7 @@ describe('a pad book', () => {
     expect(words(render(missing))).toContain('“study-a”');
   });
 
-  it('can be forgotten, but for one that lies in the data folder', () => {
+  it('can be removed from the list, unless it is in the data folder', () => {
     expect(render(padBook())).toContain('aria-label="Remove pad book PB-3f9c01ab from the list"');
     expect(words(render(padBook({ canForget: false })))).not.toContain('Remove');
   });
@@ -135,17 +135,17 @@ it.each([
   [999_999, 1, 999_000],
   [99, 10, 9],
   [9, 10, 0],
-])('%d bytes are about so many rounds of %d', (left, round, rounds) => {
+])('estimates how many rounds %d bytes cover at %d bytes per round', (left, round, rounds) => {
   expect(roundsOf(left, round)).toBe(rounds);
 });
 
-it('a unit is said once where it is the same', () => {
+it('a unit is omitted from the first figure if the second has the same one', () => {
   expect(withoutUnitOf('20,6\u00a0GB', '32\u00a0GB')).toBe('20,6');
   expect(withoutUnitOf('0 bytes', '32 GB')).toBe('0 bytes');
   expect(withoutUnitOf('500 bytes', '1,000 bytes')).toBe('500');
 });
 
-it('channels have the names and the properties that they have', () => {
+it('the one-time pad and AES-256 channels have the expected names and descriptions', () => {
   expect(en.trust.pad.padChannel).toBe('One-time pad (pre-shared)');
   expect(en.trust.pad.padChannelText).toBe(
     'each byte is used once, then erased on this computer; as random as the source of the pad book',
@@ -155,7 +155,7 @@ it('channels have the names and the properties that they have', () => {
   for (const { trust } of [en, de]) expect(trust.pad.streamChannelText).toContain('AES-256');
 });
 
-it('says how many steps a book lasts for, where hospitals train step by step', () => {
+it('says how many steps a book lasts for in synchronous training', () => {
   const text = words(render(padBook({ leftToSend: 5e6 }), { roundBytes: 1e4, each: 'step' }));
   expect(text).toContain('about 500 steps at the current message size');
 });

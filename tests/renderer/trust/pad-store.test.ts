@@ -9,7 +9,7 @@ import { padBook } from '../records.ts';
 const failure = { code: 'enclave-stopped', detail: 'The isolated process has ended.' };
 
 describe('the store of pad books', () => {
-  it('keeps the books with the time they were looked at', async () => {
+  it('stores the books with the time of the check', async () => {
     const { api } = windowSide({ pads: [padBook()] });
     const { store, check } = createPadStore(api.pads, () => 1234);
     const done = check();
@@ -18,7 +18,7 @@ describe('the store of pad books', () => {
     expect(store.getState()).toMatchObject({ isChecking: false, books: [padBook()], checkedAtMs: 1234, failure: null });
   });
 
-  it('shows no old books beside a failure', async () => {
+  it('clears the books when a check fails', async () => {
     const side = windowSide({ pads: [padBook()] });
     const { store, check } = createPadStore(side.api.pads, () => 0);
     await check();
@@ -27,7 +27,7 @@ describe('the store of pad books', () => {
     expect(store.getState()).toMatchObject({ isChecking: false, books: null, failure });
   });
 
-  it('keeps the answer that was asked for last', async () => {
+  it('keeps the result of the latest request when responses arrive out of order', async () => {
     const { api } = windowSide();
     const answers: ((books: PadBookRecord[]) => void)[] = [];
     const list = async () => await new Promise<PadBookRecord[]>((answer) => answers.push(answer));
@@ -39,14 +39,14 @@ describe('the store of pad books', () => {
     expect(store.getState().books).toMatchObject([{ name: 'new' }]);
   });
 
-  it('adds what was chosen and looks again', async () => {
+  it('adds the chosen book and reloads the list', async () => {
     const { api } = windowSide({ pads: [padBook()] });
     const { store, add } = createPadStore(api.pads, () => 0);
     expect(await add()).toBe(padBook().id);
     expect(store.getState()).toMatchObject({ books: [padBook()], refused: null });
   });
 
-  it('names the folder that is no pad book, until another is chosen', async () => {
+  it('names a folder that contains no pad book, until another is chosen', async () => {
     const side = windowSide({ pads: [padBook()] });
     const { store, add } = createPadStore(side.api.pads, () => 0);
     side.state.failures = { 'pads.add': { code: 'pad-unusable', detail: 'There is no pad book in this folder.' } };
@@ -64,7 +64,7 @@ describe('the store of pad books', () => {
     expect(store.getState().books).toBeNull();
   });
 
-  it('forgets a book and looks again', async () => {
+  it('removes a book and reloads the list', async () => {
     const { api } = windowSide({ pads: [padBook()] });
     const { store, check, forget } = createPadStore(api.pads, () => 0);
     await check();

@@ -12,7 +12,7 @@ const egress: Egress = {
 };
 
 describe('traffic', () => {
-  it('has a row for every kind, with zeros where nothing was said', () => {
+  it('has a row for every kind, with zeros for kinds without traffic', () => {
     const rows = trafficRows(egress);
     expect(rows.map(({ kind }) => kind)).toEqual([...trafficClasses]);
     expect(rows.find(({ kind }) => kind === 'adapters')).toEqual({
@@ -23,12 +23,12 @@ describe('traffic', () => {
     });
   });
 
-  it('adds up', () => {
+  it('is summed over all kinds', () => {
     expect(sumOf(trafficRows(egress))).toEqual({ kind: null, connections: 6, bytesOut: 4120, bytesIn: 438_112_004 });
     expect(sumOf([])).toEqual({ kind: null, connections: 0, bytesOut: 0, bytesIn: 0 });
   });
 
-  it('is copied with every byte', () => {
+  it('is exported as CSV with exact byte counts', () => {
     const rows = trafficRows(egress);
     const lines = trafficCsv([...rows, sumOf(rows)], ({ kind }) => kind ?? 'All')
       .trim()

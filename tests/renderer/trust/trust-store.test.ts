@@ -9,7 +9,7 @@ const lines: CheckLine[] = [{ id: 'engine', verdict: 'proved', args: { engine: '
 const failure = { code: 'enclave-stopped', detail: 'The isolated process has ended.' };
 
 describe('trust store', () => {
-  it('keeps the lines of a check with its time', async () => {
+  it('stores the results of a check-up with its time', async () => {
     const { api } = windowSide({ checkup: lines });
     const { store, check } = createTrustStore(api.app, () => 1234);
     const done = check();
@@ -30,7 +30,7 @@ describe('trust store', () => {
     expect(calls).toBe(1);
   });
 
-  it('shows no old lines beside a failure', async () => {
+  it('clears the results when a check-up fails', async () => {
     const side = windowSide({ checkup: lines });
     const { store, check } = createTrustStore(side.api.app, () => 0);
     await check();
@@ -39,7 +39,7 @@ describe('trust store', () => {
     expect(store.getState()).toMatchObject({ isChecking: false, lines: null, checkFailure: failure });
   });
 
-  it('reads the isolation, and says why not', async () => {
+  it('loads the isolation facts, and stores the failure if loading fails', async () => {
     const side = windowSide();
     const { store, readIsolation } = createTrustStore(side.api.app, () => 0);
     await readIsolation();
