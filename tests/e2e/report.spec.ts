@@ -73,7 +73,7 @@ for (const colorScheme of ['light', 'dark'] as const)
       expect(axe.violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`)).toEqual([]);
     });
 
-test('says what federation gained, and that it was simulated', async ({ page }) => {
+test('shows the gain from federated training, and is marked as simulated', async ({ page }) => {
   await open(page, 'simulation');
   await expect(page).toHaveTitle(/^SIMULATED – /u);
   await expect(page.getByText('SIMULATED', { exact: true })).toBeVisible();
@@ -83,7 +83,7 @@ test('says what federation gained, and that it was simulated', async ({ page }) 
   await expect(page.getByRole('table', { name: 'Hospitals' }).getByRole('row')).toHaveCount(6);
 });
 
-test('opens the table under each drawing with the keyboard', async ({ page }) => {
+test('opens a chart’s data table with the keyboard', async ({ page }) => {
   await open(page, 'simulation');
   const summaries = page.locator('summary');
   expect(await summaries.count()).toBeGreaterThanOrEqual(6);
@@ -92,7 +92,7 @@ test('opens the table under each drawing with the keyboard', async ({ page }) =>
   await expect(page.getByRole('table', { name: 'Accuracy per round' })).toBeVisible();
 });
 
-test('shows hostile names as text', async ({ page }) => {
+test('shows names that contain HTML as plain text', async ({ page }) => {
   const { surprises } = await open(page, 'hostile');
   await expect(page.getByRole('heading', { level: 1 })).toContainText(hostile);
   await expect(page).toHaveTitle(/Cloister run report$/u);
@@ -114,7 +114,7 @@ test('fits at 200 % and at 400 % of 1280 pixels without sideways scrolling', asy
   }
 });
 
-test('prints in light with its tables open', async ({ page }, info) => {
+test('prints in the light theme with its tables expanded', async ({ page }, info) => {
   await open(page, 'simulation');
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
   await expect(page.locator('body')).toHaveCSS('color', 'rgb(19, 32, 34)');

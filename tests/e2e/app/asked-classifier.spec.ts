@@ -30,26 +30,30 @@ async function prepare(home: string): Promise<void> {
   data.close();
 }
 
-test('a generative model is asked a question, which a study inherits', { tag: '@release' }, async () => {
-  await withApp(
-    async (app) => {
-      const { page, api } = app;
-      page.setDefaultTimeout(30_000);
-      const question = page.getByLabel('Question about each text');
-      await api.vault.unlock({ passphrase });
-      await page.evaluate(() => (window.location.hash = '#/new-simulation/wards'));
-      await choose(page, /Base model/, tinyModel);
-      await question.fill('Left?');
-      await page.getByRole('button', { name: 'Start training' }).click();
-      await expect.poll(async () => (await api.runs.list()).length).toBe(1);
-      const id = (await api.runs.list())[0]?.id ?? '';
-      await untilState(app, id, 'finished');
+test(
+  'a generative classifier is trained with a question, and a study created from the run inherits it',
+  { tag: '@release' },
+  async () => {
+    await withApp(
+      async (app) => {
+        const { page, api } = app;
+        page.setDefaultTimeout(30_000);
+        const question = page.getByLabel('Question about each text');
+        await api.vault.unlock({ passphrase });
+        await page.evaluate(() => (window.location.hash = '#/new-simulation/wards'));
+        await choose(page, /Base model/, tinyModel);
+        await question.fill('Left?');
+        await page.getByRole('button', { name: 'Start training' }).click();
+        await expect.poll(async () => (await api.runs.list()).length).toBe(1);
+        const id = (await api.runs.list())[0]?.id ?? '';
+        await untilState(app, id, 'finished');
 
-      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
-      await openDetails(page);
-      await page.getByRole('button', { name: 'Create study from this run…' }).first().click();
-      await expect(question).toHaveValue('Left?');
-    },
-    { prepare },
-  );
-});
+        await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+        await openDetails(page);
+        await page.getByRole('button', { name: 'Create study from this run…' }).first().click();
+        await expect(question).toHaveValue('Left?');
+      },
+      { prepare },
+    );
+  },
+);

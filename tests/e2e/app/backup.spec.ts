@@ -57,7 +57,7 @@ async function restore(app: RunningApp, backup: string): Promise<void> {
   await expect(page.getByText('The backup is restored')).toBeVisible({ timeout: 120_000 });
 }
 
-test('a user starts again, is offered a recovery sheet, and replaces the new data with a backup', async () => {
+test('a user who forgot the passphrase starts again, is offered a recovery sheet, and restores a backup', async () => {
   await withApp(
     async (app) => {
       const { api, home } = app;
@@ -92,27 +92,33 @@ test('a user starts again, is offered a recovery sheet, and replaces the new dat
   );
 });
 
-test('the model in use predicts on a new computer', { tag: '@release' }, async () => {
-  let id = '';
-  let backup = '';
-  const predict = async ({ api }: RunningApp): Promise<void> => {
-    await api.models.predictRest({ id, from: 'run', dataset: 'letters' });
-    await expect.poll(async () => await api.models.prediction(), { timeout: 120_000 }).toMatchObject({ state: 'done' });
-  };
-  await withApp(
-    async (app) => {
-      await app.api.vault.unlock({ passphrase });
-      ({ id } = await app.api.trials.onLabels({ dataset: 'letters@2' }));
-      await untilState(app, id, 'finished');
+test(
+  'the model in use makes predictions after a backup is restored on a new computer',
+  { tag: '@release' },
+  async () => {
+    let id = '';
+    let backup = '';
+    const predict = async ({ api }: RunningApp): Promise<void> => {
+      await api.models.predictRest({ id, from: 'run', dataset: 'letters' });
+      await expect
+        .poll(async () => await api.models.prediction(), { timeout: 120_000 })
+        .toMatchObject({ state: 'done' });
+    };
+    await withApp(
+      async (app) => {
+        await app.api.vault.unlock({ passphrase });
+        ({ id } = await app.api.trials.onLabels({ dataset: 'letters@2' }));
+        await untilState(app, id, 'finished');
+        await predict(app);
+        backup = await backUp(app);
+      },
+      { prepare },
+    );
+    await withApp(async (app) => {
+      await visit(app, 'settings');
+      await restore(app, backup);
+      await expect(app.page.getByText('The model in use is included for: letters.')).toBeVisible();
       await predict(app);
-      backup = await backUp(app);
-    },
-    { prepare },
-  );
-  await withApp(async (app) => {
-    await visit(app, 'settings');
-    await restore(app, backup);
-    await expect(app.page.getByText('The model in use is included for: letters.')).toBeVisible();
-    await predict(app);
-  });
-});
+    });
+  },
+);

@@ -74,7 +74,7 @@ const withTinyModel = (work: (app: RunningApp) => Promise<void>) => async () => 
 };
 
 test(
-  'a simulation of the question pairs is headed and listed by its method and adapter',
+  'a simulation on the question pairs shows its method and adapter',
   withTinyModel(async ({ page }) => {
     await visit(page, '#/new-simulation');
     await choose(page, /Dataset/, 'Medical question pairs');
@@ -90,7 +90,7 @@ test(
 );
 
 test(
-  'a blank study becomes a split study with pad books',
+  'a split study with pad books is created from a blank form and runs to completion',
   { tag: '@release' },
   withTinyModel(async (app) => {
     const { page } = app;

@@ -33,7 +33,7 @@ async function prepare(home: string): Promise<void> {
   data.close();
 }
 
-test('the steward changes and confirms a reading of consent, and a refusal reaches every question', async () => {
+test('the steward changes and confirms how consent is read from a file, and a refusal applies to both datasets', async () => {
   await withApp(
     async ({ page, api, pick, home }) => {
       const press = async (name: string): Promise<void> =>

@@ -114,7 +114,7 @@ async function signForStudy({ page }: RunningApp): Promise<void> {
 }
 
 test(
-  'an export with mistakes is put right, signed by two, learned from; a person is taken out, and the log tells it',
+  'an export is corrected, signed by two stewards and trained on; a patient is withdrawn, and the audit log records it',
   { tag: '@release' },
   async () => {
     test.setTimeout(420_000);
@@ -169,7 +169,7 @@ test(
   },
 );
 
-test('a table that goes on from sheet to sheet is read as one', async () => {
+test('a table that spans several sheets is read as one', async () => {
   const header = ['ward', 'text'];
   const year = (count: number) => [header, ...Array.from({ length: count }, (_, row) => ['A', `Letter ${row}`])];
   const file = join(folder, 'by_year.xlsx');

@@ -33,7 +33,7 @@ async function prepare(home: string): Promise<void> {
   data.close();
 }
 
-test('a file is added with the user’s answers, and removed after a preview', async () => {
+test('a file is added after the user resolves empty labels and a misfiled letter, and is removed after a preview', async () => {
   await withApp(
     async (app) => {
       const { page, api, home } = app;

@@ -56,22 +56,18 @@ async function followDemo(app: RunningApp) {
   return summary;
 }
 
-test(
-  'from launch to a result in two clicks, and to the page for colleagues in two more',
-  { tag: '@release' },
-  async () => {
-    test.setTimeout(900_000);
-    await withApp(async (app) => {
-      const summary = await followDemo(app);
-      const record = await app.api.runs.get({ id: summary?.id ?? '' });
-      expect(record.plan?.model.name).toBe('minilm-notes');
-      const { federated, localOnly } = summary ?? {};
-      expect(federated?.finding?.f1).toBeGreaterThan(localOnly?.finding?.f1 ?? 1);
-    });
-  },
-);
+test('the demo runs from launch to a result, and its one-page summary is saved', { tag: '@release' }, async () => {
+  test.setTimeout(900_000);
+  await withApp(async (app) => {
+    const summary = await followDemo(app);
+    const record = await app.api.runs.get({ id: summary?.id ?? '' });
+    expect(record.plan?.model.name).toBe('minilm-notes');
+    const { federated, localOnly } = summary ?? {};
+    expect(federated?.finding?.f1).toBeGreaterThan(localOnly?.finding?.f1 ?? 1);
+  });
+});
 
-test('the same clicks lead through the demo on a tiny model', async () => {
+test('the demo runs from launch to a saved summary on a tiny model', async () => {
   test.skip(isElectron, 'Only the calls of the browser shell can be redirected.');
   const postData = { ...sampleSimulation, model: tinyModel, maxTokens: 16 };
   await withApp(
@@ -86,7 +82,7 @@ test('the same clicks lead through the demo on a tiny model', async () => {
   );
 });
 
-test('by keyboard alone', { tag: '@release' }, async () => {
+test('the demo is started and stopped with the keyboard alone', { tag: '@release' }, async () => {
   await withApp(async (app) => {
     const { page } = app;
     await expect(page.getByRole('button', { name: 'Start simulation' })).toBeFocused();
@@ -111,7 +107,7 @@ test('by keyboard alone', { tag: '@release' }, async () => {
   });
 });
 
-test('says where the simulation is simulated, and what it says to nobody', async () => {
+test('the demo says that nothing is sent or attested, and the page makes no external request', async () => {
   await withApp(async ({ page }) => {
     const outside: string[] = [];
     page.on('request', (request) => {

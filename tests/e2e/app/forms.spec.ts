@@ -143,30 +143,34 @@ async function createAndJoin(app: RunningApp): Promise<void> {
   await see(app, /aiting for Riverside and St\. Anna/);
 }
 
-test('a form is learned from a table, reviewed, and brought to a study', { tag: '@release' }, async () => {
-  test.setTimeout(420_000);
-  await withApp(async (app) => {
-    const { page } = app;
-    page.setDefaultTimeout(30_000);
-    await importTable(app, async () => {
-      for (const name of fields) await choose(page, new RegExp(`Use of ${name}`), 'Label or response');
+test(
+  'a form extractor is trained on a table, its output is reviewed, and a study is created',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(420_000);
+    await withApp(async (app) => {
+      const { page } = app;
+      page.setDefaultTimeout(30_000);
+      await importTable(app, async () => {
+        for (const name of fields) await choose(page, new RegExp(`Use of ${name}`), 'Label or response');
+      });
+      await open(app, '#/new-simulation/hips');
+      await see(app, 'fits a linear extractor');
+      const id = await train(app, 'Start training');
+      await expect(page.getByRole('rowheader', { name: /^weight_kg/ })).toBeVisible();
+      await press(app, 'Report');
+      await see(app, /A linear model chose the value of each field/);
+      await open(app, `#/runs/${id}`);
+      await useModel(app);
+      await review(app);
+      await open(app, '#/new-simulation/hips');
+      await page.getByText('Simulate a study').click();
+      await train(app, 'Start simulation');
+      await open(app, '#/data/hips');
+      await createAndJoin(app);
     });
-    await open(app, '#/new-simulation/hips');
-    await see(app, 'fits a linear extractor');
-    const id = await train(app, 'Start training');
-    await expect(page.getByRole('rowheader', { name: /^weight_kg/ })).toBeVisible();
-    await press(app, 'Report');
-    await see(app, /A linear model chose the value of each field/);
-    await open(app, `#/runs/${id}`);
-    await useModel(app);
-    await review(app);
-    await open(app, '#/new-simulation/hips');
-    await page.getByText('Simulate a study').click();
-    await train(app, 'Start simulation');
-    await open(app, '#/data/hips');
-    await createAndJoin(app);
-  });
-});
+  },
+);
 
 async function addWriter(home: string): Promise<void> {
   const path = join(folder, 'tiny-writer');

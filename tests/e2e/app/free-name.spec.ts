@@ -5,7 +5,7 @@ import { prepareQuestions } from '../../support/predicted-questions.ts';
 import { passphrase } from '../../support/steward.ts';
 import { expect, test, withApp } from './app-fixture.ts';
 
-test('the wizard proposes a free name for the same file, and for the title of the first question', async () => {
+test('the wizard proposes an unused dataset name when a file or a title is already in use', async () => {
   await withApp(
     async (app) => {
       const { page, api } = app;

@@ -171,7 +171,7 @@ test('a chat file leads to an exported model that gives the app’s responses', 
 });
 
 test(
-  'a wrong file and a failed download give the cause and a next step, and both samples start',
+  'an unsuitable file and a failed download show the cause and a next step, and both samples start a run',
   { tag: '@release' },
   async () => {
     test.setTimeout(300_000);

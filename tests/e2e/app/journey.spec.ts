@@ -168,7 +168,7 @@ async function takePartToo(app: RunningApp): Promise<void> {
 }
 
 test(
-  '300 letters without labels become a model of three hospitals, which a fourth validates',
+  'from 300 unlabelled letters to a model that three hospitals train and a fourth validates',
   { tag: '@release' },
   async () => {
     test.setTimeout(900_000);

@@ -30,7 +30,7 @@ async function prepare(home: string): Promise<void> {
   data.close();
 }
 
-test('a description reaches the run, and is filled in for the next one', { tag: '@release' }, async () => {
+test('a label description entered for one run is prefilled for the next', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const { page, api } = app;

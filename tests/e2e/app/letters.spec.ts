@@ -88,7 +88,7 @@ async function trainOnLetters(app: RunningApp): Promise<string> {
 }
 
 test(
-  'Word letters that name their patients are tried in four clicks, imported, read, signed and learned from, until one patient is taken out',
+  'Word letters with patient names get a test run, are imported, reviewed, signed and trained on; a patient is then withdrawn',
   { tag: '@release' },
   async () => {
     test.setTimeout(600_000);

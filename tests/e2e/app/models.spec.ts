@@ -29,7 +29,7 @@ async function addGguf(app: RunningApp, path: string): Promise<void> {
   await page.getByRole('button', { name: /^Add/ }).last().click();
 }
 
-test('SmolLM2 from its GGUF file', { tag: '@release' }, async () => {
+test('SmolLM2 is added from its GGUF file', { tag: '@release' }, async () => {
   test.skip(smollm2 === undefined, 'needs SmolLM2 (CLOISTER_SMOLLM2)');
   await withApp(async (app) => {
     await addGguf(app, smollm2 ?? '');
@@ -41,7 +41,7 @@ test('SmolLM2 from its GGUF file', { tag: '@release' }, async () => {
   });
 });
 
-test('a corrupt file is refused with words, and nothing is left of it', { tag: '@release' }, async () => {
+test('a corrupt file is refused with an error code, and no model is added', { tag: '@release' }, async () => {
   test.skip(smollm2 === undefined, 'needs SmolLM2 (CLOISTER_SMOLLM2)');
   const broken = join(folder, 'broken.gguf');
   await copyFile(smollm2 ?? '', broken);
@@ -60,7 +60,7 @@ test('a corrupt file is refused with words, and nothing is left of it', { tag: '
   });
 });
 
-test('a pickled file is not opened', async () => {
+test('a pickle file is refused', async () => {
   const pickle = join(folder, 'pytorch_model.gguf');
   await writeFile(pickle, Buffer.from('80049526000000000000008c05706f736978948c0673797374656d9493', 'hex'));
   await withApp(async (app) => {
@@ -69,19 +69,23 @@ test('a pickled file is not opened', async () => {
   });
 });
 
-test('a hub that cannot be reached is said to be, and nothing else breaks', { tag: '@release' }, async () => {
-  await withApp(async (app) => {
-    await app.api.settings.change({ hubMirror: `http://127.0.0.1:${await closedPort()}` });
-    await app.api.models.addFromHub({ repo: 'example/encoder', revision: 'main', file: null, name: null });
-    await expect.poll(async () => (await app.api.models.jobs())[0]?.failure?.code).toBe('hub-offline');
-    await app.page.evaluate(() => (window.location.hash = '#/settings'));
-    await expect(app.page.getByText('CL-HUB-101').first()).toBeVisible();
-    await app.page.evaluate(() => (window.location.hash = '#/trust/left'));
-    await expect(app.page.getByText('127.0.0.1').first()).toBeVisible();
-  });
-});
+test(
+  'an unreachable hub is reported in Settings, and its host is listed on the Trust page',
+  { tag: '@release' },
+  async () => {
+    await withApp(async (app) => {
+      await app.api.settings.change({ hubMirror: `http://127.0.0.1:${await closedPort()}` });
+      await app.api.models.addFromHub({ repo: 'example/encoder', revision: 'main', file: null, name: null });
+      await expect.poll(async () => (await app.api.models.jobs())[0]?.failure?.code).toBe('hub-offline');
+      await app.page.evaluate(() => (window.location.hash = '#/settings'));
+      await expect(app.page.getByText('CL-HUB-101').first()).toBeVisible();
+      await app.page.evaluate(() => (window.location.hash = '#/trust/left'));
+      await expect(app.page.getByText('127.0.0.1').first()).toBeVisible();
+    });
+  },
+);
 
-test('a made-up case is classified by base and adapter', { tag: '@release' }, async () => {
+test('a trained model classifies a typed text, and warns that it is unusually short', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const { page } = app;

@@ -17,7 +17,7 @@ const lines = Array.from({ length: 64 }, (_, row) => {
 let folder = '';
 test.afterAll(async () => await rm(folder, { recursive: true }));
 
-test('a trial learns the codes of a cell one by one', { tag: '@release' }, async () => {
+test('a test run learns each of several codes in a cell as its own label', { tag: '@release' }, async () => {
   test.setTimeout(240_000);
   folder = await mkdtemp(join(tmpdir(), 'cloister-codes-'));
   const file = join(folder, 'notes.csv');

@@ -31,46 +31,50 @@ async function prepare(home: string): Promise<void> {
   data.close();
 }
 
-test('a dataset is trained on by patient, and brought to a study', { tag: '@release' }, async () => {
-  await withApp(
-    async (app) => {
-      const { page, api } = app;
-      page.setDefaultTimeout(30_000);
-      const press = (name: string) => page.getByRole('button', { name }).first().click();
-      await api.vault.unlock({ passphrase });
-      await page.evaluate(() => (window.location.hash = '#/new-simulation/wards'));
-      await page.getByText('Patient-level labels').click();
-      await choose(page, /Base model/, tinyModel);
-      await press('Start training');
-      await expect.poll(async () => (await api.runs.list()).length).toBe(1);
-      const id = (await api.runs.list())[0]?.id ?? '';
-      await untilState(app, id, 'finished');
-      expect(await api.runs.list()).toMatchObject([{ rows: 40 }]);
-      expect(await api.models.mistakes({ id, from: 'run' })).toMatchObject({ examples: 4 });
+test(
+  'a model is trained with patient-level labels, and a study inherits the setting',
+  { tag: '@release' },
+  async () => {
+    await withApp(
+      async (app) => {
+        const { page, api } = app;
+        page.setDefaultTimeout(30_000);
+        const press = (name: string) => page.getByRole('button', { name }).first().click();
+        await api.vault.unlock({ passphrase });
+        await page.evaluate(() => (window.location.hash = '#/new-simulation/wards'));
+        await page.getByText('Patient-level labels').click();
+        await choose(page, /Base model/, tinyModel);
+        await press('Start training');
+        await expect.poll(async () => (await api.runs.list()).length).toBe(1);
+        const id = (await api.runs.list())[0]?.id ?? '';
+        await untilState(app, id, 'finished');
+        expect(await api.runs.list()).toMatchObject([{ rows: 40 }]);
+        expect(await api.models.mistakes({ id, from: 'run' })).toMatchObject({ examples: 4 });
 
-      await api.models.predictRest({ id, from: 'run', dataset: 'wards' });
-      await expect
-        .poll(async () => JSON.stringify(await api.models.prediction()))
-        .toContain('one label for each patient');
+        await api.models.predictRest({ id, from: 'run', dataset: 'wards' });
+        await expect
+          .poll(async () => JSON.stringify(await api.models.prediction()))
+          .toContain('one label for each patient');
 
-      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
-      await openDetails(page);
-      await press('Create study from this run…');
-      await expect(page.getByRole('checkbox', { name: 'Patient-level labels' })).toBeChecked();
-      await page.getByLabel(/licence/i).fill('MIT');
-      await page.getByLabel('Training hospitals').fill('Northfield\nSt. Anna\nRiverside');
-      await page.getByText('Simulated, on this computer').click();
-      await page.getByLabel('Server address').fill(`ws://127.0.0.1:${await freePort()}`);
-      await press('Review terms');
-      await expect(page.getByText('The labels apply to patients.')).toBeVisible();
-      await press('Create study');
-      await press('Join as this hospital');
-      await page.getByRole('radiogroup', { name: 'Data for this study' }).locator('label').first().click();
-      await page.getByText('This dataset contains only public or made-up data.').click();
-      await page.getByText('I am authorised to give this permission').click();
-      await press('Agree and join');
-      await expect(page.getByText(/aiting for /).first()).toBeVisible();
-    },
-    { prepare },
-  );
-});
+        await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+        await openDetails(page);
+        await press('Create study from this run…');
+        await expect(page.getByRole('checkbox', { name: 'Patient-level labels' })).toBeChecked();
+        await page.getByLabel(/licence/i).fill('MIT');
+        await page.getByLabel('Training hospitals').fill('Northfield\nSt. Anna\nRiverside');
+        await page.getByText('Simulated, on this computer').click();
+        await page.getByLabel('Server address').fill(`ws://127.0.0.1:${await freePort()}`);
+        await press('Review terms');
+        await expect(page.getByText('The labels apply to patients.')).toBeVisible();
+        await press('Create study');
+        await press('Join as this hospital');
+        await page.getByRole('radiogroup', { name: 'Data for this study' }).locator('label').first().click();
+        await page.getByText('This dataset contains only public or made-up data.').click();
+        await page.getByText('I am authorised to give this permission').click();
+        await press('Agree and join');
+        await expect(page.getByText(/aiting for /).first()).toBeVisible();
+      },
+      { prepare },
+    );
+  },
+);

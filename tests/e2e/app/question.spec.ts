@@ -50,7 +50,7 @@ async function withQuestion(
   );
 }
 
-test('a span is moved, and stays through a new version that takes three screens', async () => {
+test('a corrected span survives the import of a new version, which takes three screens', async () => {
   await withQuestion('spans', [{ start: 0, end: 4, label: 'disease' }], async (app) => {
     const { page, api } = app;
     await press(app, 'Unmark “gout”');

@@ -5,7 +5,7 @@ import { expect, openDialog, test, withApp } from './app-fixture.ts';
 import { labelByKeys } from './labelling.ts';
 import { annotator, quickStart, signOff } from './quick-start.ts';
 
-test('the first letter is two clicks away, and the sign-off is asked for later', { tag: '@release' }, async () => {
+test('labelling starts after two clicks, and the sign-off is requested later', { tag: '@release' }, async () => {
   await withApp(async (app) => {
     const { page, api, home } = app;
     const file = `${home}/letters.csv`;

@@ -49,7 +49,7 @@ async function savedValues({ api }: RunningApp, dataset: string) {
 const tasks = ['classification', 'multi-label', 'spans', 'generation', 'fields'] as const;
 
 test(
-  '20 predictions are accepted with 20 keys in each task, and a kill loses none',
+  '20 predictions per task are accepted with one key each, and none is lost when the enclave is killed',
   { tag: '@electron-smoke' },
   async () => {
     await withQuestions(tasks, async (app) => {
@@ -75,7 +75,7 @@ test(
   },
 );
 
-test('entities are corrected, taken back and redacted around, and a random check stays blind', async () => {
+test('entities are corrected and removed, a missed identifier is redacted, and a random check hides the prediction', async () => {
   await withQuestions(['spans'], async (app) => {
     const { page } = app;
     await openQueue(page, 'spans', 'Random check');
@@ -111,7 +111,7 @@ test('entities are corrected, taken back and redacted around, and a random check
   });
 });
 
-test('the table finds who has it, and a second question takes at most 5 clicks', async () => {
+test('the table is filtered by patient and prediction, and creating a second question takes at most 5 clicks', async () => {
   await withQuestions(['classification'], async (app) => {
     const { page, api } = app;
     const dataset = 'classification';

@@ -32,46 +32,54 @@ async function finishedRun(app: RunningApp): Promise<string> {
   return id;
 }
 
-test('stopped and resumed from the window, a run ends with the same bits', { tag: '@release' }, async () => {
-  await withApp(
-    async (app) => {
-      const digest = await undisturbedDigest(app);
-      const { id } = await app.api.runs.start(choice);
-      await untilRound(app, id, 1);
-      const { page } = app;
-      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
-      await page.getByRole('button', { name: /^Stop/ }).click();
-      await openDialog(page).getByRole('button', { name: /^Stop/ }).click();
-      await untilState(app, id, 'stopped');
-      await expect(page.getByText(/Stopped by you/).first()).toBeVisible();
-      await page.getByRole('button', { name: 'Resume' }).click();
-      await untilState(app, id, 'finished');
-      expect(await adapterDigest(app, id)).toBe(digest);
-    },
-    { prepare: addTinyModel },
-  );
-});
+test(
+  'a run that is stopped and resumed in the window produces a bit-identical adapter',
+  { tag: '@release' },
+  async () => {
+    await withApp(
+      async (app) => {
+        const digest = await undisturbedDigest(app);
+        const { id } = await app.api.runs.start(choice);
+        await untilRound(app, id, 1);
+        const { page } = app;
+        await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+        await page.getByRole('button', { name: /^Stop/ }).click();
+        await openDialog(page).getByRole('button', { name: /^Stop/ }).click();
+        await untilState(app, id, 'stopped');
+        await expect(page.getByText(/Stopped by you/).first()).toBeVisible();
+        await page.getByRole('button', { name: 'Resume' }).click();
+        await untilState(app, id, 'finished');
+        expect(await adapterDigest(app, id)).toBe(digest);
+      },
+      { prepare: addTinyModel },
+    );
+  },
+);
 
-test('paused after a round, it keeps its place over a restart of the app', { tag: '@release' }, async () => {
-  await withApp(
-    async (app) => {
-      const digest = await undisturbedDigest(app);
-      const { id } = await app.api.runs.start(choice);
-      await untilRound(app, id, 1);
-      await app.page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
-      await app.page.getByRole('button', { name: /Pause after this round/ }).click();
-      await untilState(app, id, 'paused');
-      await app.relaunch();
-      await untilState(app, id, 'paused', 'stopped', 'interrupted');
-      await app.api.runs.resume({ id });
-      await untilState(app, id, 'finished');
-      expect(await adapterDigest(app, id)).toBe(digest);
-    },
-    { prepare: addTinyModel },
-  );
-});
+test(
+  'a run that is paused after a round resumes to the same result after an app restart',
+  { tag: '@release' },
+  async () => {
+    await withApp(
+      async (app) => {
+        const digest = await undisturbedDigest(app);
+        const { id } = await app.api.runs.start(choice);
+        await untilRound(app, id, 1);
+        await app.page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+        await app.page.getByRole('button', { name: /Pause after this round/ }).click();
+        await untilState(app, id, 'paused');
+        await app.relaunch();
+        await untilState(app, id, 'paused', 'stopped', 'interrupted');
+        await app.api.runs.resume({ id });
+        await untilState(app, id, 'finished');
+        expect(await adapterDigest(app, id)).toBe(digest);
+      },
+      { prepare: addTinyModel },
+    );
+  },
+);
 
-test('the enclave killed in the middle of a run continues to the same result', { tag: '@release' }, async () => {
+test('a run resumes to the same result after its enclave is killed', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const digest = await undisturbedDigest(app);
@@ -94,7 +102,7 @@ test('the enclave killed in the middle of a run continues to the same result', {
 });
 
 test(
-  'a shielded run is chosen, has an accelerator of its own while it lasts, and ends',
+  'a shielded run is started from the form, and shows an active accelerator until it finishes',
   { tag: '@release' },
   async () => {
     await withApp(

@@ -19,33 +19,37 @@ async function received(app: RunningApp, press: () => Promise<void>): Promise<{ 
   return { name: basename(await shown.evaluate(({ path }) => path)) };
 }
 
-test('an adapter and a file of predictions reach the user', { tag: '@release' }, async () => {
-  await withApp(
-    async (app) => {
-      const { page, api } = app;
-      const press = (name: string | RegExp) => () => page.getByRole('button', { name }).last().click();
-      const choice = { model: tinyModel, hospitals: 2, rounds: 1, data: 'alike', local: false };
-      const { id } = await api.runs.start(simulationChoiceSchema.parse(choice));
-      await untilState(app, id, 'finished');
+test(
+  'an exported adapter and a predictions file are downloaded, or shown in their folder',
+  { tag: '@release' },
+  async () => {
+    await withApp(
+      async (app) => {
+        const { page, api } = app;
+        const press = (name: string | RegExp) => () => page.getByRole('button', { name }).last().click();
+        const choice = { model: tinyModel, hospitals: 2, rounds: 1, data: 'alike', local: false };
+        const { id } = await api.runs.start(simulationChoiceSchema.parse(choice));
+        await untilState(app, id, 'finished');
 
-      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
-      await press(/^Export model/)();
-      const dialog = page.getByRole('dialog');
-      const adapter = await received(app, () => dialog.getByRole('button', { name: /^Export/ }).click());
-      expect(adapter.name).toMatch(app.electron === null ? /^SIMULATED-.*\.zip$/ : /^SIMULATED-/);
-      if (app.electron === null) expect(adapter.content?.includes('/adapter_model.safetensors')).toBe(true);
+        await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+        await press(/^Export model/)();
+        const dialog = page.getByRole('dialog');
+        const adapter = await received(app, () => dialog.getByRole('button', { name: /^Export/ }).click());
+        expect(adapter.name).toMatch(app.electron === null ? /^SIMULATED-.*\.zip$/ : /^SIMULATED-/);
+        if (app.electron === null) expect(adapter.content?.includes('/adapter_model.safetensors')).toBe(true);
 
-      const file = join(app.home, 'new.csv');
-      await writeFile(file, 'Patient ID,Letter\n1,Ultrasound showed no thrombosis.\n2,The wound has healed well.\n');
-      await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
-      await app.pick(file, press('Choose file…'));
-      const predictions = await received(app, press('Predict for new.csv'));
-      expect(predictions.name).toBe('answers-new.csv');
-      if (app.electron !== null) return;
-      expect(predictions.content).toEqual(await readFile(join(app.home, 'exports', predictions.name)));
-      await page.reload();
-      expect(await received(app, press('Download again'))).toEqual(predictions);
-    },
-    { prepare: addTinyModel },
-  );
-});
+        const file = join(app.home, 'new.csv');
+        await writeFile(file, 'Patient ID,Letter\n1,Ultrasound showed no thrombosis.\n2,The wound has healed well.\n');
+        await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
+        await app.pick(file, press('Choose file…'));
+        const predictions = await received(app, press('Predict for new.csv'));
+        expect(predictions.name).toBe('answers-new.csv');
+        if (app.electron !== null) return;
+        expect(predictions.content).toEqual(await readFile(join(app.home, 'exports', predictions.name)));
+        await page.reload();
+        expect(await received(app, press('Download again'))).toEqual(predictions);
+      },
+      { prepare: addTinyModel },
+    );
+  },
+);

@@ -3,7 +3,7 @@
 import { withOtherSite } from '../other-site.ts';
 import { expect, isElectron, test, withApp } from './app-fixture.ts';
 
-test('the page has no way to files, processes or the network', { tag: '@electron-smoke' }, async () => {
+test('the page has no access to files, processes or the network', { tag: '@electron-smoke' }, async () => {
   await withOtherSite(
     async (site) =>
       await withApp(async ({ page }) => {
@@ -141,7 +141,7 @@ test('navigation, windows and permissions are refused', { tag: '@electron-smoke'
   );
 });
 
-test('calls of a wrong name, shape or size are refused, and say nothing of paths', async () => {
+test('calls with an invalid name, shape or size are refused without revealing paths', async () => {
   await withApp(async ({ page }) => {
     const replies = await page.evaluate(async () => {
       const call = async (name: string, input: unknown): Promise<string> => {

@@ -6,7 +6,7 @@ import { expect, isElectron, test, withApp } from './app-fixture.ts';
 import { launchElectronApp } from '../../support/electron-app.ts';
 import { startBrowserShell } from '../../support/browser-shell.ts';
 
-test('settings survive a restart, and secrets do not come back', async () => {
+test('settings survive a restart, and the hub token is neither returned nor in the settings file', async () => {
   await withApp(async (app) => {
     await app.api.settings.change({ theme: 'dark', language: 'de', charts: 'table' });
     await app.api.settings.setHubToken({ token: 'hf_planted_secret_0123456789' });
@@ -22,7 +22,7 @@ test('settings survive a restart, and secrets do not come back', async () => {
   });
 });
 
-test('a second instance gives way to the first', async () => {
+test('a second instance cannot use the data folder, and the first keeps running', async () => {
   await withApp(async (app) => {
     if (isElectron) {
       const second = await launchElectronApp({ home: app.home }).catch((error: unknown) => error);

@@ -14,7 +14,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(async () => await rm(folder, { recursive: true }));
 
-test('spans are learned in a trial, and shown in a typed text', { tag: '@release' }, async () => {
+test('a test run learns entity spans, and its model highlights them in a typed text', { tag: '@release' }, async () => {
   test.setTimeout(600_000);
   await withApp(async (app) => {
     const { page, api } = app;

@@ -87,7 +87,7 @@ async function takeOutAndLeave(app: RunningApp): Promise<void> {
   );
 }
 
-test('a study survives a cut and a restart; its adapter and the evidence are taken out, and it is left', async () => {
+test('a study survives a server crash and an app restart; the hospital exports the adapter and evidence, then leaves', async () => {
   test.setTimeout(240_000);
   const at = { ...study, state: join(folder, 'state-cut') };
   let server = await startServer(at);
@@ -139,7 +139,7 @@ test('a study survives a cut and a restart; its adapter and the evidence are tak
   }
 });
 
-test('joining leads through an import, and ends with one signature', { tag: '@release' }, async () => {
+test('a hospital imports its file while joining, and signs once for both', { tag: '@release' }, async () => {
   const names = { ash: 'St. Mary’s Hospital', birch: '北京协和医院' };
   const named = await makeStudyOnDisk(await mkdtemp(join(folder, 'named-')), { hospitals: ['ash', 'birch'], names });
   const server = await startServer({ ...named, state: join(folder, 'state-import') });
@@ -183,7 +183,7 @@ const refusals: readonly (readonly [FalseKind, string, string, string])[] = [
 ];
 
 test(
-  'a server with bad evidence is refused, in words that say which check failed and that nothing left',
+  'a server with bad attestation evidence is refused; the message names the failed check and says that no data was sent',
   { tag: '@release' },
   async () => {
     test.setTimeout(240_000);

@@ -88,105 +88,109 @@ async function addLetters(app: RunningApp, file: string, counts: RegExp): Promis
   expect(clicks).toBe(3);
 }
 
-test('a question keeps its values and its test rows over three months', { tag: '@release' }, async () => {
-  test.setTimeout(600_000);
-  await withApp(async (app) => {
-    const { page, api } = app;
-    page.setDefaultTimeout(30_000);
-    await withApp(async (office) => {
-      const sent = await createStudy(office);
-      const file = await exportOf(app, 0, 100, true);
-      const { clicks } = await effortOf('from the invitation to joined', page, async () => {
-        const words = await joinWith(app, join(sent, 'ash.cloister-study'), file, false);
-        process.stdout.write(`from the invitation to joined: ${words} words\n`);
-        expect.soft(words).toBeLessThanOrEqual(800);
+test(
+  'a dataset keeps its labels and its test set through three months of additions, reviews and retraining',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(600_000);
+    await withApp(async (app) => {
+      const { page, api } = app;
+      page.setDefaultTimeout(30_000);
+      await withApp(async (office) => {
+        const sent = await createStudy(office);
+        const file = await exportOf(app, 0, 100, true);
+        const { clicks } = await effortOf('from the invitation to joined', page, async () => {
+          const words = await joinWith(app, join(sent, 'ash.cloister-study'), file, false);
+          process.stdout.write(`from the invitation to joined: ${words} words\n`);
+          expect.soft(words).toBeLessThanOrEqual(800);
+        });
+        expect.soft(clicks).toBeLessThanOrEqual(10);
+        await expect(page.getByRole('list', { name: 'Connections' })).toContainText('Consent: not recorded');
+        await joinWith(office, join(sent, 'birch.cloister-study'), await exportOf(office, 200, 300, true), true);
+        expect((await office.api.records.list()).map(({ kind }) => kind).sort()).toEqual(['consent', 'study']);
+        await expect.poll(async () => (await api.studies.list())[0]?.state, { timeout: 240_000 }).toBe('finished');
+        await expect(page.getByText('Details', { exact: true })).toBeVisible();
+        expect.soft(await wordsShown(page)).toBeLessThanOrEqual(120);
       });
-      expect.soft(clicks).toBeLessThanOrEqual(10);
-      await expect(page.getByRole('list', { name: 'Connections' })).toContainText('Consent: not recorded');
-      await joinWith(office, join(sent, 'birch.cloister-study'), await exportOf(office, 200, 300, true), true);
-      expect((await office.api.records.list()).map(({ kind }) => kind).sort()).toEqual(['consent', 'study']);
-      await expect.poll(async () => (await api.studies.list())[0]?.state, { timeout: 240_000 }).toBe('finished');
+      await goHome(page);
+      await openQuestion(page);
+      await press(page, 'Use model 1');
+      await expect(page.getByText('Model 1 is in use.')).toBeVisible();
+      const first = await exportedTable(app);
+
+      // In the second month, the export overlaps with the first one and has no labels.
+      await addLetters(app, await exportOf(app, 90, 150, false), /New\D*50.*Unchanged\D*10/);
+      const queue = page.getByRole('row').filter({ hasText: /Random check|Needs review/ });
+      const sampled = await queue.filter({ hasText: 'Random check' }).getByRole('rowheader').allTextContents();
+      const reviewed = new Set([...sampled, ...(await queue.getByRole('rowheader').allTextContents()).slice(0, 10)]);
+      for (const id of reviewed) {
+        await label(page, id);
+        await expect(rowOf(page, id)).toHaveCount(0);
+      }
+      await expect(page.getByText(new RegExp(`the model was right on \\d+ of ${sampled.length}\\.`))).toBeVisible();
+      await page.getByRole('radio', { name: 'All' }).click();
+      await label(page, 'N-0');
+      await press(rowOf(page, 'N-0'), 'Open');
+      await expect(page.getByRole('main')).toContainText(/Until .*: no \(Imported\)/);
+      await press(page, 'Finish');
+      await api.withdrawals.withdraw({
+        request: { scope: 'person', keys: [patientKey(2)], dataset: null },
+        hospital: 'Ash',
+      });
+      await expect(page.getByText('Its training used letters that were later withdrawn')).toBeVisible();
+
+      // In the third month, the export has all letters again, including those of the patient who withdrew.
+      await addLetters(app, await exportOf(app, 0, 200, false), /New\D*50.*consent or are restricted: 3/);
+      await expect.poll(async () => (await api.models.prediction())?.state).toBe('done');
+      await press(page, 'Train again');
+      await page.getByText('Classification head only', { exact: true }).click();
+      await press(page, 'Start training');
+      await expect.poll(async () => await api.runs.list()).toHaveLength(1);
+      const id = (await api.runs.list())[0]?.id ?? '';
+      await untilState(app, id, 'finished');
+      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
       await expect(page.getByText('Details', { exact: true })).toBeVisible();
       expect.soft(await wordsShown(page)).toBeLessThanOrEqual(120);
+      await press(page, 'Compare model 2');
+      await expect(openDialog(page)).toContainText('neither model has seen');
+      const comparison = await openDialog(page).innerText();
+      await press(page, 'Use model 2');
+      await expect(page.getByText('Model 2 is in use.')).toBeVisible();
+      await expect(page.getByText('later withdrawn')).toBeHidden();
+
+      const last = new Map((await exportedTable(app)).map((line) => [line['note_id'], line]));
+      expect([last.size, last.has('N-2'), last.has('N-102')]).toEqual([197, false, false]);
+      for (const { note_id: note = '', set } of first.filter((line) => last.has(line['note_id'])))
+        expect(last.get(note)).toMatchObject({
+          set: set ?? 'missing',
+          label: truthOf(note),
+          status: note === 'N-0' ? 'corrected' : 'imported',
+        });
+      reviewed.delete('N-102');
+      for (const note of reviewed)
+        expect(last.get(note)).toMatchObject({
+          label: truthOf(note),
+          status: expect.stringMatching(/labelled|corrected/),
+        });
+      // The export hides the prediction of an open random check, and with it the model.
+      const predicted = [...last.values()].filter(
+        ({ status = '' }) => !/imported|labelled|corrected|random check/.test(status),
+      );
+      expect(predicted.length).toBeGreaterThan(50);
+      for (const line of predicted) expect(line['model']).toContain(id);
+      const scored = [...last.values()].filter(
+        ({ set, status = '' }) => set === 'test' && /imported|labelled|corrected/.test(status),
+      );
+      expect(comparison.match(/(?<=\d of )\d+/g)?.map(Number)).toEqual([scored.length, scored.length]);
+
+      await page.getByRole('tab', { name: 'Models and studies' }).click();
+      await press(page, 'Compare model 1');
+      await press(page, 'Use model 1');
+      await expect(page.getByText('Model 1 is in use.')).toBeVisible();
+      await page.getByRole('tab', { name: 'Models and studies' }).click();
+      await press(page, 'Repeat the study');
+      await press(page, 'Review terms');
+      await expect(page.getByText('Confused during the stay').first()).toBeVisible();
     });
-    await goHome(page);
-    await openQuestion(page);
-    await press(page, 'Use model 1');
-    await expect(page.getByText('Model 1 is in use.')).toBeVisible();
-    const first = await exportedTable(app);
-
-    // In the second month, the export overlaps with the first one and has no labels.
-    await addLetters(app, await exportOf(app, 90, 150, false), /New\D*50.*Unchanged\D*10/);
-    const queue = page.getByRole('row').filter({ hasText: /Random check|Needs review/ });
-    const sampled = await queue.filter({ hasText: 'Random check' }).getByRole('rowheader').allTextContents();
-    const reviewed = new Set([...sampled, ...(await queue.getByRole('rowheader').allTextContents()).slice(0, 10)]);
-    for (const id of reviewed) {
-      await label(page, id);
-      await expect(rowOf(page, id)).toHaveCount(0);
-    }
-    await expect(page.getByText(new RegExp(`the model was right on \\d+ of ${sampled.length}\\.`))).toBeVisible();
-    await page.getByRole('radio', { name: 'All' }).click();
-    await label(page, 'N-0');
-    await press(rowOf(page, 'N-0'), 'Open');
-    await expect(page.getByRole('main')).toContainText(/Until .*: no \(Imported\)/);
-    await press(page, 'Finish');
-    await api.withdrawals.withdraw({
-      request: { scope: 'person', keys: [patientKey(2)], dataset: null },
-      hospital: 'Ash',
-    });
-    await expect(page.getByText('Its training used letters that were later withdrawn')).toBeVisible();
-
-    // In the third month, the export has all letters again, including those of the patient who withdrew.
-    await addLetters(app, await exportOf(app, 0, 200, false), /New\D*50.*consent or are restricted: 3/);
-    await expect.poll(async () => (await api.models.prediction())?.state).toBe('done');
-    await press(page, 'Train again');
-    await page.getByText('Classification head only', { exact: true }).click();
-    await press(page, 'Start training');
-    await expect.poll(async () => await api.runs.list()).toHaveLength(1);
-    const id = (await api.runs.list())[0]?.id ?? '';
-    await untilState(app, id, 'finished');
-    await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
-    await expect(page.getByText('Details', { exact: true })).toBeVisible();
-    expect.soft(await wordsShown(page)).toBeLessThanOrEqual(120);
-    await press(page, 'Compare model 2');
-    await expect(openDialog(page)).toContainText('neither model has seen');
-    const comparison = await openDialog(page).innerText();
-    await press(page, 'Use model 2');
-    await expect(page.getByText('Model 2 is in use.')).toBeVisible();
-    await expect(page.getByText('later withdrawn')).toBeHidden();
-
-    const last = new Map((await exportedTable(app)).map((line) => [line['note_id'], line]));
-    expect([last.size, last.has('N-2'), last.has('N-102')]).toEqual([197, false, false]);
-    for (const { note_id: note = '', set } of first.filter((line) => last.has(line['note_id'])))
-      expect(last.get(note)).toMatchObject({
-        set: set ?? 'missing',
-        label: truthOf(note),
-        status: note === 'N-0' ? 'corrected' : 'imported',
-      });
-    reviewed.delete('N-102');
-    for (const note of reviewed)
-      expect(last.get(note)).toMatchObject({
-        label: truthOf(note),
-        status: expect.stringMatching(/labelled|corrected/),
-      });
-    // The export hides the prediction of an open random check, and with it the model.
-    const predicted = [...last.values()].filter(
-      ({ status = '' }) => !/imported|labelled|corrected|random check/.test(status),
-    );
-    expect(predicted.length).toBeGreaterThan(50);
-    for (const line of predicted) expect(line['model']).toContain(id);
-    const scored = [...last.values()].filter(
-      ({ set, status = '' }) => set === 'test' && /imported|labelled|corrected/.test(status),
-    );
-    expect(comparison.match(/(?<=\d of )\d+/g)?.map(Number)).toEqual([scored.length, scored.length]);
-
-    await page.getByRole('tab', { name: 'Models and studies' }).click();
-    await press(page, 'Compare model 1');
-    await press(page, 'Use model 1');
-    await expect(page.getByText('Model 1 is in use.')).toBeVisible();
-    await page.getByRole('tab', { name: 'Models and studies' }).click();
-    await press(page, 'Repeat the study');
-    await press(page, 'Review terms');
-    await expect(page.getByText('Confused during the stay').first()).toBeVisible();
-  });
-});
+  },
+);

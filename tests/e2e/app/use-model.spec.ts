@@ -14,7 +14,7 @@ async function prepare(home: string): Promise<void> {
   data.close();
 }
 
-test('two clicks lead from a test run to the predictions for the rest', { tag: '@release' }, async () => {
+test('two clicks lead from a test run to predictions for the unlabelled letters', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const { page, api, home } = app;

@@ -57,7 +57,10 @@ test('a shielded simulation is chosen and its cost measured by keyboard', async 
   expect(opened.complaints).toEqual([]);
 });
 
-test('a split simulation is chosen by keyboard, with what leaves a hospital beside it', async ({ page, show }) => {
+test('a split simulation is chosen by keyboard, and warns that the text can be reconstructed', async ({
+  page,
+  show,
+}) => {
   const scenario = scenarioNamed('new-simulation');
   await using opened = await show(scenario);
   await page.getByRole('radio', { name: /^Federated/ }).focus();
@@ -78,7 +81,7 @@ test('a split simulation is chosen by keyboard, with what leaves a hospital besi
   expect(opened.complaints).toEqual([]);
 });
 
-test('a model that a server keeps is asked by keyboard', async ({ page, show }) => {
+test('a model that stays on the server is queried by keyboard', async ({ page, show }) => {
   const scenario = scenarioNamed('study-ask');
   await using opened = await show(scenario);
   await page.getByLabel('First text').focus();
@@ -102,31 +105,35 @@ const coreScreens = new Set(['welcome', 'new-simulation', 'run-finished', 'study
 test.describe('every screen', () => {
   for (const scenario of scenarios) {
     const tag = coreScreens.has(scenario.name) ? [] : ['@release'];
-    test(`axe, long words and large text: ${scenario.name}`, { tag }, async ({ page, show }) => {
-      await using opened = await show(scenario);
-      const { words, banners } = await atFirstSight(page);
-      expect(words, 'words').toBeLessThanOrEqual(mostWords[scenario.name] ?? Infinity);
-      expect(banners, 'banners').toBeLessThanOrEqual(1);
-      await page.locator('details').evaluateAll((all) => all.forEach((one) => one.setAttribute('open', '')));
-      for (const theme of ['light', 'dark'] as const) {
-        await opened.change({ theme });
-        await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-        const { violations } = await (theme === 'light' ? axe(page) : judge(page).withRules(colourRules).analyze());
-        expect(
-          violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`),
-          theme,
-        ).toEqual([]);
-      }
-      await page.setViewportSize({ width: 1024, height: 680 });
-      await opened.change({ language: 'pseudo' });
-      await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-      expect(await overflow(page), 'long words').toBeLessThanOrEqual(0);
-      // 200 % zoom of a 1280 pixel window: the page has 640 of its own pixels.
-      await page.setViewportSize({ width: 640, height: 416 });
-      await opened.change({ language: 'en' });
-      await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-      expect(await overflow(page), 'large text').toBeLessThanOrEqual(0);
-      expect(opened.complaints).toEqual([]);
-    });
+    test(
+      `passes axe, and does not overflow with longer texts or zoom: ${scenario.name}`,
+      { tag },
+      async ({ page, show }) => {
+        await using opened = await show(scenario);
+        const { words, banners } = await atFirstSight(page);
+        expect(words, 'words').toBeLessThanOrEqual(mostWords[scenario.name] ?? Infinity);
+        expect(banners, 'banners').toBeLessThanOrEqual(1);
+        await page.locator('details').evaluateAll((all) => all.forEach((one) => one.setAttribute('open', '')));
+        for (const theme of ['light', 'dark'] as const) {
+          await opened.change({ theme });
+          await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
+          const { violations } = await (theme === 'light' ? axe(page) : judge(page).withRules(colourRules).analyze());
+          expect(
+            violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`),
+            theme,
+          ).toEqual([]);
+        }
+        await page.setViewportSize({ width: 1024, height: 680 });
+        await opened.change({ language: 'pseudo' });
+        await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
+        expect(await overflow(page), 'long words').toBeLessThanOrEqual(0);
+        // 200 % zoom of a 1280 pixel window: the page has 640 of its own pixels.
+        await page.setViewportSize({ width: 640, height: 416 });
+        await opened.change({ language: 'en' });
+        await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+        expect(await overflow(page), 'large text').toBeLessThanOrEqual(0);
+        expect(opened.complaints).toEqual([]);
+      },
+    );
   }
 });

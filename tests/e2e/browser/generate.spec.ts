@@ -9,7 +9,7 @@ import { expect, test, withApp } from '../app/app-fixture.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { scenarios } from '../../support/screens/app-scenarios.ts';
 
-test('too little memory is stated before the start, with a next step', async ({ page }) => {
+test('insufficient memory is reported before the run starts, with a next step', async ({ page }) => {
   await using _opened = await openScenario(page, tooLittleMemory);
   await expect(page.getByText(/needs at least 30(\.0)?\sGB, but only 8(\.0)?\sGB/).first()).toBeVisible();
   await page.getByText('I am authorised to use this file').click();

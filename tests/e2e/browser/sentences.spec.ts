@@ -106,7 +106,7 @@ const names = [
 ];
 
 for (const name of names)
-  test(`every number on ${name} is that of the record`, async ({ page, show }) => {
+  test(`every number on ${name} matches the underlying data`, async ({ page, show }) => {
     const scenario = scenarioNamed(name);
     const truths = truthsOf(scenario.state());
     const read = name.startsWith('run-') ? sentencesOfAllTabs : sentencesWithNumbers;
@@ -133,7 +133,7 @@ function signed(): ReturnType<typeof certificate> {
   return { certificate: { ...sample, notUndone }, signature };
 }
 
-test('every number of a withdrawal and its certificate is that of the record', async ({ page, show }) => {
+test('every number in a withdrawal and its certificate matches the underlying data', async ({ page, show }) => {
   const { certificate: written } = signed();
   const effect = { people: 1, rows: written.rows, unmatched: [], foundAs: [], withoutKeys: [], runsStopped: [] };
   const data = { registered: [datasetEntry()], certificates: [signed()] };
@@ -165,7 +165,7 @@ async function expectTrue(page: Page, truths: readonly string[]): Promise<void> 
   expect(sentences.filter((sentence) => !fixed.has(sentence) && !truths.includes(sentence))).toEqual([]);
 }
 
-test('every number on the page for colleagues is that of the record', async ({ page }) => {
+test('every number in a run’s one-page summary matches the underlying data', async ({ page }) => {
   const { plan } = run;
   if (plan === null) throw new TypeError('the run has a plan');
   const own = {
@@ -177,7 +177,7 @@ test('every number on the page for colleagues is that of the record', async ({ p
   await expectTrue(page, [...sentencesOfRun(own), ...sentencesOfPage(own, signed(), made)]);
 });
 
-test('every number on the page for colleagues of a study is that of its record', async ({ page }) => {
+test('every number in a study’s one-page summary matches the underlying data', async ({ page }) => {
   const study = comparedStudy();
   const { proof } = hardwareStudy().progress;
   const { test: metrics, confusion, compared, rounds } = study.progress;

@@ -52,7 +52,7 @@ function clicking(page: Page) {
   };
 }
 
-test('try my file', async ({ page, show }) => {
+test('start a test run on the user’s own file in three clicks', async ({ page, show }) => {
   await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   const chooser = page.waitForEvent('filechooser');
@@ -84,13 +84,13 @@ test('the status bar counts the stored datasets while a study runs', async ({ pa
   await expect(page.getByRole('contentinfo')).toContainText('1 dataset, ');
 });
 
-test('the terms of a study without differential privacy do not rely on it', async ({ page, show }) => {
+test('the terms of a study without differential privacy do not cite it as a protection', async ({ page, show }) => {
   await using _opened = await show(scenarioNamed('unattested-invited'));
   await expect(page.getByText('A dishonest operator can request extra totals').first()).toBeVisible();
   await expect(page.getByText('Differential privacy limits this')).toHaveCount(0);
 });
 
-test('read who was helped', async ({ page, show }) => {
+test('see which hospitals gained from federated training in two clicks', async ({ page, show }) => {
   await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   await on(/^Medical question pairs/);
@@ -99,7 +99,7 @@ test('read who was helped', async ({ page, show }) => {
   expect(clicks()).toBe(2);
 });
 
-test('find the worst mistakes', async ({ page, show }) => {
+test('find the most confident errors in four clicks', async ({ page, show }) => {
   await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   await on(/^Medical question pairs/);
@@ -112,7 +112,7 @@ test('find the worst mistakes', async ({ page, show }) => {
   expect(clicks()).toBe(4);
 });
 
-test('see a page whose script did not arrive the first time', async ({ page, show }) => {
+test('reload a page whose script failed to load', async ({ page, show }) => {
   await using _opened = await show(home);
   const { on } = clicking(page);
   await page.route(/run-screen.*\.js$/, (route) => route.abort());
@@ -123,7 +123,7 @@ test('see a page whose script did not arrive the first time', async ({ page, sho
   await expect(page.getByText(/^Federated training did better/).first()).toBeVisible();
 });
 
-test('read the audit log without its signatures', async ({ page, show }) => {
+test('the audit log hides its signature entries until they are requested', async ({ page, show }) => {
   const head = { index: 10, atMs: 0, hash: 'a'.repeat(64), kind: 'head', event: null } as const;
   const signed = (): AppState => withData({ audit: [...auditLines(), head] });
   await using _opened = await show({ name: 'signed', place: '#/activity', state: signed });
@@ -155,7 +155,7 @@ const afterRestore = () =>
     effect: { ...emptyData().effect, historyUnknownSinceMs: pictureNowMs },
   });
 
-test('the withdrawal page admits an unknown history, and lets the steward settle a missing withdrawal', async ({
+test('the withdrawal page warns that its history may be incomplete, and lets the steward settle a missing withdrawal', async ({
   page,
   show,
 }) => {

@@ -8,7 +8,7 @@ import { allRefused, allWork, surroundingsIn } from '../../support/confinement.t
 import { expect, test, withApp } from '../app/app-fixture.ts';
 
 test(
-  'a utility process and its workers are refused a socket and a file outside',
+  'a utility process and its workers cannot open a socket or a file outside their sandbox',
   { tag: '@electron-smoke' },
   async () => {
     test.skip(process.platform !== 'linux', 'seccomp and Landlock are of Linux');

@@ -10,29 +10,33 @@ import { build } from 'vite';
 import { electronProgram } from '../../support/electron-app.ts';
 import { evidenceFolder, hasCases } from '../../support/genuine-evidence.ts';
 
-test('every case of the evidence corpus has its verdict in Electron', { tag: '@electron-smoke' }, async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'cloister-evidence-'));
-  try {
-    await build({
-      configFile: false,
-      logLevel: 'error',
-      ssr: { noExternal: true },
-      build: {
-        ssr: join(import.meta.dirname, '../../support/evidence-program.ts'),
-        outDir: folder,
-        emptyOutDir: true,
-        target: 'node20',
-        rollupOptions: { output: { format: 'es', entryFileNames: 'evidence.mjs' } },
-      },
-    });
-    const { stdout } = await promisify(execFile)(electronProgram(), [join(folder, 'evidence.mjs')], {
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1', EVIDENCE_DIR: evidenceFolder },
-    });
-    const result: unknown = JSON.parse(stdout);
-    expect(result).toMatchObject({ electron: expect.stringMatching(/^\d/), wrong: [], primitives: [] });
-    test.skip(!hasCases, 'Without ../shared/evidence only the primitives were tried.');
-    expect(result).not.toMatchObject({ cases: 0 });
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
-});
+test(
+  'every case of the attestation evidence corpus gets its expected verdict in Electron',
+  { tag: '@electron-smoke' },
+  async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'cloister-evidence-'));
+    try {
+      await build({
+        configFile: false,
+        logLevel: 'error',
+        ssr: { noExternal: true },
+        build: {
+          ssr: join(import.meta.dirname, '../../support/evidence-program.ts'),
+          outDir: folder,
+          emptyOutDir: true,
+          target: 'node20',
+          rollupOptions: { output: { format: 'es', entryFileNames: 'evidence.mjs' } },
+        },
+      });
+      const { stdout } = await promisify(execFile)(electronProgram(), [join(folder, 'evidence.mjs')], {
+        env: { ...process.env, ELECTRON_RUN_AS_NODE: '1', EVIDENCE_DIR: evidenceFolder },
+      });
+      const result: unknown = JSON.parse(stdout);
+      expect(result).toMatchObject({ electron: expect.stringMatching(/^\d/), wrong: [], primitives: [] });
+      test.skip(!hasCases, 'Without ../shared/evidence only the primitives were tried.');
+      expect(result).not.toMatchObject({ cases: 0 });
+    } finally {
+      await rm(folder, { recursive: true, force: true });
+    }
+  },
+);

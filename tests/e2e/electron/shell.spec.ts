@@ -19,7 +19,7 @@ const choice = simulationChoiceSchema.parse({
   seed: 3,
 });
 
-test('the window is hardened, and calls from elsewhere are refused', { tag: '@electron-smoke' }, async () => {
+test('the window is hardened, and calls from another window are refused', { tag: '@electron-smoke' }, async () => {
   await withApp(async ({ electron }) => {
     const preferences = await electron?.electron.evaluate(({ BrowserWindow }): unknown => {
       const contents = BrowserWindow.getAllWindows()[0]?.webContents;
@@ -82,7 +82,7 @@ test('the report is printed to PDF', async () => {
 });
 
 test(
-  'closing the window during a run asks, and pausing continues at the next start',
+  'closing the window during a run asks first, and cancelling keeps the run going',
   { tag: '@electron-smoke' },
   async () => {
     await withApp(
