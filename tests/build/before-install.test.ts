@@ -11,13 +11,13 @@ function installed(environment: Readonly<Record<string, string>>) {
   return spawnSync(process.execPath, [script], { env: environment, encoding: 'utf8' });
 }
 
-it('is refused where npm would leave a link to a folder that it deletes, with what to do instead', () => {
+it('refuses a global install from a git URL, and suggests npm pack', () => {
   // As npm 10 and 11 start it for `npm install -g git+file:///…`.
   const { status, stderr } = installed({ _PACOTE_NO_PREPARE_: 'git+file:///cloister#1', npm_config_global: 'true' });
   expect([status, stderr]).toEqual([1, expect.stringMatching(/-g from a git address\. Run `npm pack`/)]);
 });
 
 it.each([{}, { npm_config_global: 'true' }, { _PACOTE_NO_PREPARE_: 'git+file:///cloister#1' }])(
-  'goes on otherwise: %j',
+  'allows any other install: %j',
   (environment) => expect(installed(environment)).toMatchObject({ status: 0, stderr: '' }),
 );

@@ -35,7 +35,7 @@ function checkoutWithoutPackages(): string {
 }
 
 describe('the launcher', () => {
-  it('starts every command of every npm script', () => {
+  it('is used by every npm script, apart from the install check and the command line', () => {
     const { scripts } = z.object({ scripts: z.record(z.string(), z.string()) }).parse(readJson('package.json'));
     const commands = Object.values(scripts).flatMap((script) => script.split(' && '));
     expect(commands.filter((command) => !command.startsWith('node bin/run.js '))).toEqual([
@@ -85,11 +85,11 @@ describe('an unsupported system', () => {
     'Cloister does not support macOS on x64: it needs Windows on x64, macOS 14 or newer on Apple silicon, ' +
     'or Linux on x64 or arm64 with glibc 2.28 or newer.\n';
 
-  it('gets one sentence from an npm script', () => {
+  it('makes an npm script fail with a one-sentence explanation', () => {
     expect(launch(asIntelMac, 'run.js', ['vitest'])).toMatchObject({ status: 1, stdout: '', stderr: sentence });
   });
 
-  it('gets that sentence as a warning from the command, which may still work there', () => {
+  it('gets the same sentence as a warning from the cloister command, which still runs', () => {
     expect(launch(asIntelMac, 'cloister.js', ['--version'])).toMatchObject({ status: 0, stderr: sentence });
   });
 
@@ -102,7 +102,7 @@ describe('an unsupported system', () => {
     [{ platform: 'linux', arch: 'arm64', glibc: '2.28' }, undefined],
     [{ platform: 'darwin', arch: 'arm64', release: '23.0.0' }, undefined],
     [{ platform: 'win32', arch: 'x64' }, undefined],
-  ])('is told from a supported one: %j', (system, name) => {
+  ])('is distinguished from a supported one: %j', (system, name) => {
     expect(whyUnsupported({ release: '10.0', ...system })?.match(/support (.*?):/)?.[1]).toBe(name);
   });
 });
@@ -120,7 +120,7 @@ describe('the lock file', () => {
     expect(omitted.map(([name]) => name)).toEqual([]);
   });
 
-  it.each(['x64', 'arm64'])('keeps the Node for Linux on %s off systems without glibc', (arch) => {
+  it.each(['x64', 'arm64'])('restricts the Node package for Linux on %s to glibc systems', (arch) => {
     expect(packages[`node_modules/node-linux-${arch}`]).toMatchObject({ libc: ['glibc'] });
   });
 });

@@ -35,7 +35,7 @@ it('the licences file has the texts of embedded software', () => {
     ).toContain(words);
 });
 
-it('every package that docx has compiled in has a section', () => {
+it('every package bundled inside docx has a section', () => {
   const code = readFileSync(installed('docx/dist/index.mjs'), 'utf8');
   const names = [...code.matchAll(/^\/\/ node_modules\/([^/]+)/gm)].map(([, name]) => name);
   expect(names).not.toEqual([]);

@@ -22,7 +22,7 @@ function installed(names: readonly string[]): string {
   return modules;
 }
 
-it.each(systems)('a package for %s on %s keeps its own native parts alone', (platform, arch, library) => {
+it.each(systems)('a package for %s on %s keeps only its own native modules', (platform, arch, library) => {
   const all = systems.flatMap(([system, processor, suffix]) => partsOf(system, processor, suffix));
   const modules = installed([...all, '@libsql/linux-x64-musl', '@napi-rs/keyring']);
   keepNativeParts(modules, { platform, arch });
@@ -30,7 +30,7 @@ it.each(systems)('a package for %s on %s keeps its own native parts alone', (pla
   expect(globSync('**/library', { cwd: modules }).toSorted()).toEqual(wanted.toSorted());
 });
 
-it('a package for Windows is refused with the packages of Linux', () => {
+it('packaging for Windows fails if only the Linux native modules are installed', () => {
   const modules = installed([...partsOf('linux', 'x64', '-gnu'), 'onnxruntime-node/bin/napi-v6/win32/x64']);
   expect(() => keepNativeParts(modules, { platform: 'win32', arch: 'x64' })).toThrow(
     /for win32 on x64: node_modules lacks @libsql.win32-x64-msvc, .*keyring-win32-x64-msvc, .*koffi-win32-x64\./,

@@ -23,7 +23,7 @@ function packedFolders(): readonly (readonly [from: string, to: string])[] {
   return [...lines.matchAll(/^ {2}- \{ from: (\S+), to: (\S+) \}$/gm)].map(([, from = '', to = '']) => [from, to]);
 }
 
-it('every folder of the product’s files that the code asks for is packed', () => {
+it('every assets folder that the code uses is included in the package', () => {
   const asked = foldersAskedFor();
   expect([...asked]).toEqual(expect.arrayContaining(['models', 'samples', 'brand', 'attestation']));
   const packed = packedFolders();

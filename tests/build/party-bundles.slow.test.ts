@@ -153,7 +153,7 @@ describe('the server’s bundle', () => {
   it.each<[string, StudyChanges]>([
     ['a study in rounds', { rounds: 1 }],
     ['a split study with a linear stage', { rounds: 2, recipe: { ...splitRecipe, split, headFirst: true } }],
-  ])('serves %s to its end, with the arguments of the init process', async (_name, changes) => {
+  ])('runs %s to completion, with the arguments of the init process', async (_name, changes) => {
     const hospitals = ['ash', 'birch'];
     const study = await makeStudyOnDisk(temporaryFolder(), { hospitals, ...changes });
     const file = await writeForOperator(readOfficeFolder(study.study), 'ws://127.0.0.1:1', simulatedPolicy);

@@ -17,8 +17,11 @@ it('the program is named Cloister on macOS, and cloister elsewhere', () => {
   expect(['mac', 'win', 'linux'].map(programName)).toEqual(['Cloister', 'cloister', 'cloister']);
 });
 
-it.each(['.github/workflows/installers.yml', 'docs/guides/deploying.md'])('%s uses these names', (path) => {
-  const spellings = (pattern: RegExp) => [...new Set(read(path).match(pattern))];
-  expect(spellings(/(?<!org\.)cloister(?=\.app\b)|(?<=MacOS\/)cloister/gi)).toEqual([programName('mac')]);
-  expect(spellings(/cloister(?=\.exe)/gi)).toEqual([programName('win')]);
-});
+it.each(['.github/workflows/installers.yml', 'docs/guides/deploying.md'])(
+  '%s spells the program names as electron-builder does',
+  (path) => {
+    const spellings = (pattern: RegExp) => [...new Set(read(path).match(pattern))];
+    expect(spellings(/(?<!org\.)cloister(?=\.app\b)|(?<=MacOS\/)cloister/gi)).toEqual([programName('mac')]);
+    expect(spellings(/cloister(?=\.exe)/gi)).toEqual([programName('win')]);
+  },
+);

@@ -27,6 +27,6 @@ it('describes every flag in the section of its command', () => {
   expect(missing).toEqual([]);
 });
 
-it('is right that every command takes --json', () => {
+it('every command accepts --json, as the reference says', () => {
   expect(runnable.filter(({ flags }) => !flags.includes('--json')).map(({ name }) => name)).toEqual([]);
 });

@@ -19,7 +19,7 @@ it('docs/reference/study/table.md shows the committed results', () => {
   expect(readFileSync(join(root, 'docs/reference/study/table.md'), 'utf8')).toBe(comparisonPage(committed));
 });
 
-it('the README shows their summary', () => {
+it('the README shows the summary of the committed results', () => {
   expect(unpadded(readFileSync(join(root, 'README.md'), 'utf8'))).toContain(unpadded(summaryTable(committed)));
 });
 
@@ -33,7 +33,7 @@ it('the README gives the gain from joining under an even partition, because a sk
   expect(readme).not.toContain(mean('local-skewed'));
 });
 
-it('the published baseline for pairs is as good as scikit-learn’s, which has the cosine of the two texts', () => {
+it('the reported baseline for text pairs is as good as scikit-learn’s with a cosine similarity feature', () => {
   const of = (column: Column) => committed.find((run) => run.dataset === 'rqe' && run.column === column);
   expect(of('plain')?.baseline?.accuracy).toBeGreaterThan(Number(of('words')?.score) - 0.01);
 });
@@ -68,7 +68,7 @@ it('a table averages seeds, marks a linear model, and pairs runs by their seed',
   expect(comparisonPage(results)).toContain('| method 1, LoRA | 0.0 ± 0.0 |\n| method 2, LoRA | **−25.0 ± 14.0** |');
 });
 
-it('a published score stands beside ours, and is no difference', () => {
+it('a published score is shown next to ours, but not among the differences', () => {
   const page = comparisonPage(
     [result('plain', 1, 30), result('split', 1, 20)].map((run) => ({ ...run, dataset: 'sections' })),
   );
@@ -76,7 +76,7 @@ it('a published score stands beside ours, and is no difference', () => {
   expect(page.match(/published/g)).toHaveLength(1);
 });
 
-it('the interval of a difference covers 92 to 99% if the rows of an article are correlated', () => {
+it('the confidence interval of a difference has 92 to 99% coverage when the rows of an article are correlated', () => {
   const random = createRandom(1, 'articles');
   const articles = Array.from({ length: 120 }, (_, row) => row % 60);
   const run = () => {

@@ -78,7 +78,7 @@ const brokenReferences = (source: string): string[] =>
     /(?<![\w./-])(?:\.\.\/)*(docs\/[\w/-]+\.md\b(?:#[\p{L}\p{N}_-]+)?|[a-z][\w-]*\.md#[\p{L}\p{N}_-]+)/gu,
   ).filter((link) => !resolves(link, 'README.md') && !foreignFiles.has(link));
 
-it('the README or the index of the manual leads to every page', () => {
+it('the README or the manual’s index links to every page', () => {
   const indexes = ['README.md', 'docs/README.md'].filter((index) => paths.has(index));
   const linked = new Set(
     indexes.flatMap((index) =>
@@ -88,7 +88,7 @@ it('the README or the index of the manual leads to every page', () => {
   expect(pages.filter((page) => manualPage.test(page) && !linked.has(page))).toEqual([]);
 });
 
-it('the index of the decisions leads to every record', () => {
+it('the index of decisions links to every decision record', () => {
   const linked = new Set(matches(textOf('docs/decisions/README.md'), /\]\((\d[^)#]+)/g));
   const records = pages.filter((page) => /^docs\/decisions\/\d/.test(page));
   expect(records.filter((record) => !linked.has(posix.basename(record)))).toEqual([]);

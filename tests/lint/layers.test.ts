@@ -19,7 +19,7 @@ it('every source file has a layer, and the architecture page lists every folder'
   expect(folders.filter((folder) => !page.includes(`| \`${folder}\``))).toEqual([]);
 });
 
-it('a group imports all groups below it and none above it', () => {
+it('a group may import every group below it and none above it', () => {
   for (const from of folders)
     for (const to of folders.filter((folder) => groupOf(folder) !== groupOf(from)))
       expect(mayImport(`src-enclave/${from}`, `src-enclave/${to}`), `${from}, ${to}`).toBe(groupOf(to) < groupOf(from));

@@ -13,7 +13,7 @@ it('every terminal that runs Flower turns off its telemetry and update check fir
   for (const block of starts) expect(block).toMatch(/^export FLWR_TELEMETRY_ENABLED=0 FLWR_DISABLE_UPDATE_CHECK=1\n/);
 });
 
-it('the Windows task runs code that only administrators can change, can start, and keeps a log', () => {
+it('the Windows task’s instructions use an administrator-only code folder, the settings needed to start, and a log', () => {
   const page = guide('unattended.md').replaceAll(/\s+/g, ' ');
   expect(page).toContain(String.raw`$code = 'C:\Program Files`);
   expect(page).not.toMatch(/C:\\(?!Program Files\\|Users\\cloister\\)\w/);

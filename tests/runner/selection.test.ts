@@ -33,7 +33,7 @@ it.each([
   expect(affectedBy(path)).toEqual(tests);
 });
 
-it('can select only the tests that name a changed file themselves', () => {
+it('can limit the selection to tests that refer directly to a changed file', () => {
   expect(affectedBy('src/mean.ts', 1)).toEqual(['tests/mean.test.ts']);
   expect(affectedBy('src/sum.ts', 1)).toEqual([]);
 });
