@@ -38,18 +38,18 @@ const looks = (...means: readonly number[]): Stepping => after(means.flatMap((me
 describe('the next round', () => {
   const next = (stepping: Stepping, round = 3, isOpen = true) => stepsOfNext(stepping, { round, rounds: 3, isOpen });
 
-  it('is as planned where learning goes its way', () => {
+  it('has the planned length if the loss falls normally', () => {
     expect(next(looks(0.6, 0.4, 0.3, 0.25, 0.2))).toBe(133);
     expect(next(begun)).toBe(133);
   });
-  it('is short where all is learned, and long at the end where much is left and still comes', () => {
+  it('is shorter if the loss is already low, and longer if it is the last and the loss is high but still falling', () => {
     expect(next(looks(0.3, 0.1, 0.05))).toBe(50);
     expect(next(looks(0.3, 0.05, 0.01))).toBe(10);
     expect(next(looks(0.69, 0.68, 0.6, 0.55, 0.5))).toBe(266);
     expect(next(looks(0.69, 0.65, 0.5), 2)).toBe(133);
     expect(next(looks(0.69, 0.68, 0.68, 0.68, 0.67))).toBe(133);
   });
-  it('is as planned where a person chose, or hospitals do not tell their labels', () => {
+  it('has the planned length if the user fixed the length, or a hospital does not report its label counts', () => {
     expect(next(looks(0.3, 0.05, 0.01), 3, false)).toBe(133);
     expect(next({ ...looks(0.3, 0.05, 0.01), shares: [share('a', [100, 0]), share('b')] })).toBe(133);
   });
@@ -61,7 +61,7 @@ describe('the learning rates', () => {
       rateOfStep({ ...stepping, step: skipped + index + 1 }, { round, rounds: 3, warmupFraction: 0.06 }),
     );
 
-  it('go up at first and end near 0, whatever the length of the last round', () => {
+  it('start at 0 and decay to nearly 0, whatever the length of the last round', () => {
     expect(rates(begun, 1)[0]).toBe(0);
     for (const steps of [50, 133, 266]) {
       const last = rates({ ...begun, steps }, 3);
@@ -71,7 +71,7 @@ describe('the learning rates', () => {
     }
   });
 
-  it('are a third when all begin again, from the warm-up on', () => {
+  it('repeat the schedule from the warm-up, at a third of their values, after a restart', () => {
     const stuck = { ...looks(0.69, 0.69), step: 100 };
     expect(hasCollapsed(stuck)).toBe(true);
     expect(hasCollapsed(looks(0.69, 0.5))).toBe(false);

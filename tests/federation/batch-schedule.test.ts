@@ -32,13 +32,13 @@ function course(rows: readonly number[], batch: number, steps: number) {
   return { weights, fewest, parts: shares.map(({ parts }) => parts) };
 }
 
-describe('shares of a step', () => {
+describe('the hospitals’ shares of a batch', () => {
   it.each([
     ['alike', [200, 200, 200, 200]],
     ['different', [43, 572, 140, 45]],
     ['one with nearly all', [950, 20, 15, 15]],
     ['many', Array.from({ length: 60 }, (_, index) => 10 + index)],
-  ])('weigh all rows alike: %s', (_, rows) => {
+  ])('give all rows the same weight: %s', (_, rows) => {
     const steps = 600;
     const all = rows.reduce((sum, own) => sum + own, 0);
     const { weights, fewest } = course(rows, 16, steps);

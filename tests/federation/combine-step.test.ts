@@ -24,13 +24,13 @@ function after(steps: number, gradientOf: (name: string, step: number) => number
   return { mean, outliers: outliersOf(shares, 1, clip) };
 }
 
-it('does not report the hospital that has the last rows to learn, and lets it count', () => {
+it('counts the only hospital whose gradients are not yet zero, and does not report it as an outlier', () => {
   const { outliers, mean } = after(150, (name, step) => (step < 10 ? 1 : name === 'cedar' ? 0.3 : 0));
   expect(outliers).toEqual([]);
   expect(mean).toBeGreaterThan(0);
 });
 
-it('reports one whose gradients are larger than any of the others have been', () => {
+it('reports a hospital as an outlier if its gradients are larger than the others’ have ever been', () => {
   const { outliers } = after(150, (name, step) => (name === 'cedar' ? 20 : 1) * 0.99 ** step);
   expect(outliers).toMatchObject([{ participant: 'cedar', what: 'huge' }]);
 });

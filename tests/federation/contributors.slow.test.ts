@@ -86,7 +86,7 @@ async function round(terms: SumTerms, parameters: { usual: number | null; mostRo
   await askAll();
 }
 
-describe('the share of the noise', () => {
+describe('a hospital’s share of the DP noise', () => {
   it.each([0, 1, 30])('keeps ε 3 when the server adds %i hospitals that add no noise', async (later) => {
     const schedule = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
     const { noiseMultiplier } = planNoise(schedule, 3, 1e-5);
@@ -113,7 +113,7 @@ describe('the share of the noise', () => {
 });
 
 describe('a hospital', () => {
-  it('takes the smallest sum from its terms', () => {
+  it('takes the minimum number of contributors to a sum from its terms', () => {
     const terms: SumTerms = { ...closed, counts: { results: 'pooled', validators: ['elm', 'fir'] } };
     expect((['training', 'results', 'validation'] as const).map((sum) => minContributors(terms, sum))).toEqual([
       3, 3, 2,
@@ -186,13 +186,13 @@ it('draws other rows once another hospital has replaced its key, and with it its
   expect(await drawOfAsh([keyOf('lost')])).not.toEqual(await drawOfAsh([]));
 });
 
-describe('what a hospital is told', () => {
+describe('the terms shown to a hospital', () => {
   const pooled = sampleTerms({ ...closed, counts: { results: 'pooled', hidesSmallCounts: true } });
   const said = (...given: Parameters<typeof termRows>): string =>
     renderMessage(termRows(...given).map(({ says }) => says));
   const privacy = { epsilon: 3, delta: 1e-5 };
 
-  it('says that ε does not hold against the office, which needs no accomplice if it issues the keys', () => {
+  it('say that ε does not hold against the office, which needs no accomplice if it issues the keys', () => {
     const recipe = { ...pooled.recipe, privacy, dpSgd: { sampleRate: 0.25, steps: 120, clipNorm: 1 } };
     const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
     expect(said({ ...pooled, recipe, steps })).toMatch(
@@ -200,19 +200,19 @@ describe('what a hospital is told', () => {
     );
   });
 
-  it('says that own keys protect against the office only if the code is compared', () => {
+  it('say that hospitals’ own keys protect against the office only if they compare the code', () => {
     const text = said({ ...pooled, ownKeys: true });
     expect(text).toContain('Unless all hospitals compare and confirm that code');
     expect(text).not.toMatch(/issues the hospitals’ keys|Each later hospital/);
     expect(said({ ...pooled, ownKeys: true, mayAddHospitals: true })).toContain('Each later hospital changes the code');
   });
 
-  it('says what histograms show, also under the terms of an earlier release', () => {
+  it('say what histograms reveal, also if the terms are from an earlier release', () => {
     expect(said(pooled)).toContain('only the mean scores of groups of 5 or more');
     expect(said({ ...pooled, counts: { results: 'pooled' } })).toContain('nearly a list of the test rows');
   });
 
-  it('says that counts are outside a hospital’s own ε', () => {
+  it('say that a hospital’s own ε covers only the training, not the counts', () => {
     expect(said(pooled, privacy)).toContain('(ε) covers only the training');
     expect(said(pooled)).not.toContain('covers only the training');
   });

@@ -22,7 +22,7 @@ import { addTo } from '../../src-enclave/security/secagg/masks.ts';
 import { countsOfRows, judged, madeUpRows } from '../support/counted-rows.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 
-describe('pooled figures', () => {
+describe('pooled metrics', () => {
   it.each([
     ['classification', 2, ['accuracy', 'macroF1', 'commonest']],
     ['classification', 5, ['accuracy', 'macroF1', 'commonest']],
@@ -65,7 +65,7 @@ describe('pooled figures', () => {
     expect(low + 1.96 * Math.sqrt(variance)).toBeCloseTo(13 / 16, 4);
   });
 
-  it('of written answers are means over answers and tokens, not over hospitals', () => {
+  it('of generated text are means over responses and tokens, not over hospitals', () => {
     const counted = { task: 'generation' as const, labels: [] };
     const of = (rows: number, lossRows: number, loss: number, rouge1: number): Uint32Array => {
       const texts = Array.from({ length: rows }, () => ({ target: { kind: 'completion', start: 1 } as const }));
@@ -94,7 +94,7 @@ describe('pooled figures', () => {
   });
 });
 
-describe('counts that hide small counts', () => {
+describe('counts with small-count suppression', () => {
   const binary: Counted = { task: 'classification', labels: ['no', 'yes'] };
   const several: Counted = { task: 'multi-label', labels: ['a', 'b', 'c'] };
   type Rows = ReturnType<typeof madeUpRows>;
@@ -130,7 +130,7 @@ describe('counts that hide small counts', () => {
     expect(accuracy).toBe(metrics.accuracy);
   });
 
-  it('leave out the rows of a rare class by name, so that their number does not follow from the rest', () => {
+  it('omit the rows of a rare class from a hospital’s named results, so that their number cannot be derived', () => {
     const rows = madeUpRows(binary, 200, 1);
     const of = (label: number): Rows =>
       rows.filter(({ text: { target } }) => target.kind === 'class' && target.label === label);
@@ -146,7 +146,7 @@ describe('counts that hide small counts', () => {
     ]);
   });
 
-  it('leave out a rare one of several labels by name, and keep its rows', () => {
+  it('omit a rare label of a multi-label task from a hospital’s named results, but keep its rows', () => {
     const rows = madeUpRows(several, 12, 1).map(({ text, logits }, row) => ({
       logits,
       text: { ...text, target: { kind: 'labels' as const, labels: row < 2 ? [0, 1] : row < 7 ? [0] : [2] } },
@@ -156,7 +156,7 @@ describe('counts that hide small counts', () => {
     expect(histograms.map(({ cases }) => cases.some((count) => count > 0))).toEqual([true, false, true]);
   });
 
-  it('round the feasibility without bias at a hospital that has a small count, and only there', () => {
+  it('round the feasibility counts without bias, and only at a hospital that has a small count', () => {
     const { uniform } = createRandom(1);
     const terms = sampleTerms({ counts: { feasibility: true, hidesSmallCounts: true } });
     const exact = withoutSmallCounts(Uint32Array.of(50, 234, 203, 31, 33, 27, 6), uniform);
@@ -172,7 +172,7 @@ describe('counts that hide small counts', () => {
   });
 });
 
-describe('the feasibility', () => {
+describe('the feasibility result', () => {
   const rows = (others: number, cases: number) =>
     Array.from({ length: others + cases }, (_, at) => ({
       label: at < others ? 0 : 1,
@@ -189,7 +189,7 @@ describe('the feasibility', () => {
     });
   });
 
-  it('shows no small count, nor the others so that it would follow', () => {
+  it('suppresses a small count, which cannot be derived from the other counts', () => {
     const withCases = (cases: number) =>
       feasibilityOf(rowCounts({ train: rows(203, 31), validation: [], test: rows(33 - cases, cases) }, 2));
     expect(withCases(3).test).toEqual({ rows: 30, byLabel: [30, null] });
@@ -202,7 +202,7 @@ describe('the feasibility', () => {
   });
 });
 
-it('carries the files of an adapter to the byte, and no others', () => {
+it('packs and unpacks an adapter’s files byte for byte, and drops other files', () => {
   for (const length of [0, 1, 2, 3, 1000]) {
     const bytes = Buffer.from(Array.from({ length }, (_, at) => 255 - (at % 7)));
     const packed = packFiles(new Map(['decision.json', 'other.txt'].map((name) => [name, bytes])));

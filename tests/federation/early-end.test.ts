@@ -34,24 +34,30 @@ describe.each([true, false])('with secure aggregation: %s', (isSecure) => {
     ['fitted', 2, ['finished']],
     ['choosing', 2, ['finished']],
     ['choosing', 1, ['publish', 'finished']],
-  ])('steps end with the linear model at the stage %s of %i rounds', async (stage, rounds, sent) => {
-    const federation = new LinearFederation({ isSecure, rounds });
-    await federation.answerUntil(() => federation.stage === stage);
-    expectEndsWithItsModel(federation.coordinator, sent);
-    federation.restartServer();
-    expect(federation.hospital(0).inbox.map(({ message }) => message.kind)).toEqual(['publish', 'finished']);
-  });
+  ])(
+    'synchronous training that ends early at the stage %s of %i rounds returns the linear model',
+    async (stage, rounds, sent) => {
+      const federation = new LinearFederation({ isSecure, rounds });
+      await federation.answerUntil(() => federation.stage === stage);
+      expectEndsWithItsModel(federation.coordinator, sent);
+      federation.restartServer();
+      expect(federation.hospital(0).inbox.map(({ message }) => message.kind)).toEqual(['publish', 'finished']);
+    },
+  );
 
-  it.each(['fitted', 'choosing'])('rounds end with the linear model at the stage %s', async (stage) => {
-    const study = new LinearRounds({ isSecure });
-    await study.together(() => study.stage === stage);
-    expectEndsWithItsModel(study.coordinator, ['publish', 'finished']);
-    study.restartServer();
-    expect(study.coordinator.awaited()).toEqual([]);
-  });
+  it.each(['fitted', 'choosing'])(
+    'training in rounds that ends early at the stage %s returns the linear model',
+    async (stage) => {
+      const study = new LinearRounds({ isSecure });
+      await study.together(() => study.stage === stage);
+      expectEndsWithItsModel(study.coordinator, ['publish', 'finished']);
+      study.restartServer();
+      expect(study.coordinator.awaited()).toEqual([]);
+    },
+  );
 });
 
-it('has no model within the linear stage', async () => {
+it('ends without a model if too many hospitals leave during the linear stage', async () => {
   const federation = new LinearFederation();
   await federation.answer();
   expect(twoLeave(federation.coordinator)).toEqual(['too-few']);

@@ -32,7 +32,7 @@ function opened(options: Parameters<typeof toyCoordinator>[0] = {}): FedAvgCoord
 }
 
 describe('a round', () => {
-  it('is announced to whoever joins, with the adapter, and starts with the first', () => {
+  it('is announced with the adapter to each hospital that joins, and starts when the first one joins', () => {
     const coordinator = toyCoordinator();
     const first = deliver(coordinator, 'b', join('b'));
     expect(first.events).toEqual([{ kind: 'round-started', round: 1, rounds: 2, deadline: null }]);
@@ -63,7 +63,7 @@ describe('a round', () => {
     ]);
   });
 
-  it('gives the same bits whatever the order of arrival and of tensor names', () => {
+  it('gives a bit-identical result whatever the order of arrival and of tensor names', () => {
     const value = fc.float({ noNaN: true, noDefaultInfinity: true, min: Math.fround(-1e6), max: Math.fround(1e6) });
     const contributions = fc.array(
       fc.record({
@@ -101,7 +101,7 @@ describe('a round', () => {
     expect(bits(coordinator.snapshot().adapter)).toBe(bits(own));
   });
 
-  it('counts the bytes of every hospital each way', () => {
+  it('counts the bytes that each hospital sends and receives', () => {
     const coordinator = toyCoordinator({ participants: ['a', 'b'], rounds: 1 });
     const sent = { a: 0, b: 0 };
     const received = { a: 0, b: 0 };
@@ -133,7 +133,7 @@ describe('a repeated contribution', () => {
   });
 });
 
-describe('a message that is refused', () => {
+describe('a refused message', () => {
   const renamed = new Map([...toyAdapter()].map(([name, tensor]) => [`${name}x`, tensor]));
   const reshaped = new Map([...toyAdapter()].map(([name, { values }]) => [name, { shape: [values.length], values }]));
   const fewer = new Map([...toyAdapter()].slice(1));
@@ -168,7 +168,7 @@ describe('a message that is refused', () => {
     expect(essence(coordinator)).toEqual(before);
   });
 
-  it('is late after the end of its round and of the run', () => {
+  it('has the code "late" if it arrives after the last round has ended', () => {
     const coordinator = opened({ rounds: 1 });
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, contribute(id, 1, toyAdapter()));
     const before = essence(coordinator);
@@ -178,7 +178,7 @@ describe('a message that is refused', () => {
     expect(essence(coordinator)).toEqual(before);
   });
 
-  it('comes before anyone joined', () => {
+  it('has the code "wrong-round" if it is a contribution that arrives before anyone has joined', () => {
     const step = deliver(toyCoordinator(), 'a', contribute('a', 1, toyAdapter()));
     expect(sentTo(step, 'a')).toMatchObject([{ message: { code: 'wrong-round' } }]);
   });
@@ -207,7 +207,7 @@ describe('quorum and deadline', () => {
     expect(coordinator.snapshot().adapter.get('b')?.values[0]).toBe(3);
   });
 
-  it('wait on without the quorum, and end the round with the contribution that makes it', () => {
+  it('keep the round open past the deadline until a contribution reaches the quorum', () => {
     const clock = fakeClock();
     const coordinator = opened({ clock, deadlineMs: hour });
     deliver(coordinator, 'a', contribute('a', 1, toyAdapter()));
@@ -217,7 +217,7 @@ describe('quorum and deadline', () => {
     expect(events.map(({ kind }) => kind)).toEqual(['contribution-accepted', 'round-completed', 'round-started']);
   });
 
-  it('do not run before the first participant joined', () => {
+  it('do not apply until the first participant has joined', () => {
     const clock = fakeClock();
     const coordinator = toyCoordinator({ clock, deadlineMs: hour });
     clock.advance(9 * hour);
@@ -226,7 +226,7 @@ describe('quorum and deadline', () => {
     ]);
   });
 
-  it('are told in one sentence', () => {
+  it('are described in a one-sentence status', () => {
     const clock = fakeClock();
     const coordinator = toyCoordinator({ clock, deadlineMs: hour, rounds: 1 });
     const sentences = [coordinator.status()];
@@ -251,7 +251,7 @@ describe('quorum and deadline', () => {
 });
 
 describe('a snapshot', () => {
-  it('survives JSON, and a restored coordinator asks only those who are missing', () => {
+  it('survives a JSON round trip, and a restored coordinator asks only the hospitals that have not contributed', () => {
     const coordinator = opened();
     deliver(coordinator, 'b', contribute('b', 1, toyAdapter(7)));
     const { state, adapter, contributions } = coordinator.snapshot();
@@ -288,7 +288,7 @@ describe('a snapshot', () => {
   });
 });
 
-describe('settings that make no run', () => {
+describe('invalid settings', () => {
   it.each([
     { participants: [] },
     { participants: ['a', 'a', 'b'] },
@@ -305,7 +305,7 @@ describe('settings that make no run', () => {
 describe('a hospital that leaves', () => {
   const leave = (participant: string): Uint8Array => encodeFrame({ kind: 'leave', participant, planHash }, null);
 
-  it('takes its contribution to the open round along, and the round ends without it', () => {
+  it('has its contribution to the open round discarded, and the round ends without it', () => {
     const coordinator = opened();
     deliver(coordinator, 'a', contribute('a', 1, toyAdapter(100)));
     const left = deliver(coordinator, 'a', leave('a'));
@@ -323,7 +323,7 @@ describe('a hospital that leaves', () => {
     expect(sentTo(end, 'a')).toEqual([]);
   });
 
-  it('is told so each time, and cannot join or contribute again', () => {
+  it('gets a confirmation each time it asks to leave, and cannot join or contribute again', () => {
     const coordinator = opened();
     deliver(coordinator, 'a', leave('a'));
     const again = deliver(coordinator, 'a', leave('a'));
@@ -333,7 +333,7 @@ describe('a hospital that leaves', () => {
       expect(deliver(coordinator, 'a', frame).events).toMatchObject([{ kind: 'message-refused', code: 'left' }]);
   });
 
-  it('may be the one that the round waited for', () => {
+  it('completes the round if it was the last one awaited', () => {
     const coordinator = opened();
     deliver(coordinator, 'a', contribute('a', 1, toyAdapter()));
     deliver(coordinator, 'b', contribute('b', 1, toyAdapter()));
@@ -344,7 +344,7 @@ describe('a hospital that leaves', () => {
     ]);
   });
 
-  it('may leave too few behind: the rest is told, and nothing is combined', () => {
+  it('stops the training if too few remain: the others are notified, and nothing is aggregated', () => {
     const coordinator = opened();
     deliver(coordinator, 'a', contribute('a', 1, toyAdapter()));
     deliver(coordinator, 'b', leave('b'));

@@ -91,8 +91,8 @@ function journalled(coordinator: CoordinatorSnapshot): CoordinatorSnapshot {
   return expectDefined(decodeRunState(Buffer.concat(encodeRunState(state))).coordinator, 'coordinator');
 }
 
-describe('training together step by step', () => {
-  it('gives all rows the same weight, and asks for no gradient of one or two', async () => {
+describe('synchronous training (FedSGD)', () => {
+  it('completes every step, and never asks a hospital for a gradient of fewer than 4 rows', async () => {
     const told = await run(begun());
     const batches = told.flatMap((event) => (event.kind === 'training' ? [event.event.batch] : []));
     expect(Math.min(...batches)).toBe(4);
@@ -100,7 +100,7 @@ describe('training together step by step', () => {
     expect(told.filter(({ kind }) => kind === 'round-completed')).toHaveLength(2);
   });
 
-  it('learns from the mean of all, where each alone would go its own way', async () => {
+  it('converges near the mean of the hospitals’ different optima', async () => {
     const coordinator = begun();
     await run(coordinator);
     const [value = 0] = coordinator.adapter.get('a')?.values ?? [];
@@ -108,7 +108,7 @@ describe('training together step by step', () => {
     expect(value).toBeLessThan(1.5);
   });
 
-  it('ends with the same bits when it is stopped at any event, any number of times, and continued', async () => {
+  it('gives a bit-identical result when it is stopped at any event, any number of times, and resumed', async () => {
     const undisturbed = begun();
     const total = (await run(undisturbed)).length;
     const expected = adapterHash(undisturbed.adapter);
@@ -158,7 +158,7 @@ describe('training together step by step', () => {
     }
     const stuckAtFirst = (step: number): number => (step <= 100 ? knowsNothing : 0.2);
 
-    it('begins again from the first adapter with a third of the rates, and every hospital hears of it', async () => {
+    it('restarts from the initial adapter with a third of the learning rates, and warns every hospital', async () => {
       const told = await learn(start(), stuckAtFirst);
       expect(told.filter(({ kind }) => kind === 'begun-again')).toEqual([
         { kind: 'begun-again', round: 1, steps: 100 },
@@ -170,13 +170,13 @@ describe('training together step by step', () => {
       expect(rates.get(150)).toBeCloseTo((rates.get(50) ?? 0) / 3, 10);
     });
 
-    it('goes on where something is learned, and after as many new beginnings as the plan has', async () => {
+    it('restarts no more often than the plan allows, and not at all if the model is learning', async () => {
       expect((await learn(start(), () => 0.5)).some(({ kind }) => kind === 'begun-again')).toBe(false);
       const told = await learn(start(), () => knowsNothing);
       expect(told.filter(({ kind }) => kind === 'begun-again')).toHaveLength(1);
     });
 
-    it('ends with the same bits when it is stopped on the way', async () => {
+    it('gives a bit-identical result when it is stopped and resumed', async () => {
       const undisturbed = start();
       const total = (await learn(undisturbed, stuckAtFirst)).length;
       for (const part of [0.2, 0.45, 0.7]) {
@@ -190,7 +190,7 @@ describe('training together step by step', () => {
     });
   });
 
-  it('waits for all to say how many rows they have', () => {
+  it('does not start until all hospitals have reported their row counts', () => {
     const coordinator = begun();
     expect(sentTo(deliver(coordinator, 'a', join('a')), 'a')).toEqual([]);
     expect(coordinator.status()).toContain('begins when b and c have joined');
@@ -200,7 +200,7 @@ describe('training together step by step', () => {
     expect(coordinator.status()).toContain('step 1 of 7');
   });
 
-  it('refuses a hospital that does not say how many rows it has', () => {
+  it('refuses a hospital that does not report its row count', () => {
     const [answer] = sentTo(
       deliver(begun(), 'a', encodeFrame({ kind: 'join', participant: 'a', planHash }, null)),
       'a',
@@ -208,7 +208,7 @@ describe('training together step by step', () => {
     expect(answer?.message).toMatchObject({ kind: 'refuse', code: 'malformed' });
   });
 
-  it('goes on without anyone missing at the deadline, and takes it back when it is heard of', () => {
+  it('continues without a hospital that misses the deadline, and readmits it when it responds', () => {
     const clock = fakeClock();
     const coordinator = begun(clock, 1000);
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, join(id));
@@ -229,7 +229,7 @@ describe('training together step by step', () => {
     expect(coordinator.status()).not.toContain('absent');
   });
 
-  it('begins a step again with others when nobody answers, and bears who answers after all', () => {
+  it('retries a step with other hospitals if none responds, and refuses a late gradient', () => {
     const clock = fakeClock();
     const coordinator = new FedSgdCoordinator({ ...options(clock, 1000), quorum: 1 });
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, join(id));
@@ -242,7 +242,7 @@ describe('training together step by step', () => {
     expect(refusal?.message).toMatchObject({ kind: 'refuse', code: 'late' });
   });
 
-  it('does not go on without who is missing when too few would be left', () => {
+  it('does not continue without the missing hospitals if too few would remain', () => {
     const clock = fakeClock();
     const coordinator = begun(clock, 1000);
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, join(id));
@@ -269,7 +269,7 @@ describe('training together step by step', () => {
     expect(coordinator.state.stepping?.shares.reduce((sum, { parts }) => sum + parts, 0)).toBe(2);
   });
 
-  it('goes on without a hospital that leaves, and ends when too few are left', () => {
+  it('continues without a hospital that leaves, and stops when too few remain', () => {
     const coordinator = begun();
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, join(id));
     const leave = (participant: string): Uint8Array => encodeFrame({ kind: 'leave', participant, planHash }, null);

@@ -42,7 +42,7 @@ const birch = [
   ...rowsOf(2, { drug: 'zinc' }, 'zinc'),
 ];
 
-it('gives the scores of all rows in one place, in both languages', () => {
+it('pools to the same scores as a centralised evaluation, and shows them in both languages', () => {
   const sum = countsOf(ash);
   addTo(sum, countsOf(birch));
   const figures = pooledFigures(counted, sum)?.model ?? { examples: 0 };
@@ -70,7 +70,7 @@ it('counts nothing about a field that the terms do not list', () => {
   expect(of('lung')?.fields.map(({ field }) => field)).toEqual(jsonFields);
 });
 
-it('suppresses a field with fewer than five references where a hospital’s counts stand alone', () => {
+it('suppresses a field with fewer than five references in a single hospital’s counts', () => {
   expect([ash, birch].map((rows) => hasRareField(writtenMetrics(rows, null, jsonFields).fieldCounts))).toEqual([
     true,
     false,

@@ -52,7 +52,7 @@ function refusalOf(frame: Uint8Array): unknown {
 }
 
 describe('any frame', () => {
-  it('is decoded or refused as a frame', () => {
+  it('is either decoded or refused as an invalid frame', () => {
     fc.assert(
       fc.property(frames, (frame) => {
         const refusal = refusalOf(frame);
@@ -62,7 +62,7 @@ describe('any frame', () => {
     );
   }, 3_600_000);
 
-  it('leaves the coordinator able to go on, and counts nobody twice', () => {
+  it('leaves the coordinator able to continue, and counts no hospital twice', () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'stranger'), frames), { maxLength: 12 }),

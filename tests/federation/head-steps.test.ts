@@ -21,13 +21,13 @@ function meanOf(hospitals: readonly (readonly [rows: number, slope: number])[]):
   return combineHeadStep(shares, gradients, 3).mean.get('w')?.values[0];
 }
 
-it('tells weights from which no count can be worked out', () => {
+it('coarsens the label weights, so that they do not reveal exact counts', () => {
   expect(labelWeightsOf([880, 120])).toEqual(labelWeightsOf([875, 131]));
   expect(labelWeightsOf([880, 120])[1]).toBe(4);
   expect(labelWeightsOf([9999, 1, 0])).toEqual([0.5, 16, 16]);
 });
 
-it('counts in full a small hospital that has all cases, and a large one among small ones', () => {
+it('gives full weight to a small hospital that has all the positives, and to a large one among small ones', () => {
   expect(
     meanOf([
       [10, -30],
@@ -46,7 +46,7 @@ it('counts in full a small hospital that has all cases, and a large one among sm
   ).toBeCloseTo(1.03, 6);
 });
 
-it('leaves out a gradient that is huge in both ways', () => {
+it('leaves out a gradient that is an outlier both per row and in total', () => {
   expect(
     meanOf([
       [100, -1e6],
@@ -57,7 +57,7 @@ it('leaves out a gradient that is huge in both ways', () => {
   ).toBeCloseTo(0.75, 6);
 });
 
-it('draws the weights of the head toward zero, and nothing else', () => {
+it('applies the L2 penalty only to the weights of the head', () => {
   const of = (value: number) =>
     new Map([
       ['lora', tensor(value)],

@@ -68,7 +68,7 @@ function endOf(
 describe('rounds with one hostile hospital of eight', () => {
   const calm = endOf('nothing', defaultAggregation);
 
-  it('end as they would without any clipping when nobody is', () => {
+  it('give the same error as without clipping if no hospital attacks', () => {
     expect(calm.error).toBe(endOf('nothing', undefined).error);
     expect(calm.told.some(({ kind }) => kind === 'contribution-stands-out')).toBe(false);
   });
@@ -79,7 +79,7 @@ describe('rounds with one hostile hospital of eight', () => {
     ['collude', 'huge'],
     ['free', 'unchanged'],
     ['broken', 'not-finite'],
-  ])('end near where they would: %s', (attack, what) => {
+  ])('end close to the result without an attack: %s', (attack, what) => {
     const { error, told, status } = endOf(attack, defaultAggregation);
     expect(error).toBeLessThan(calm.error + 0.1);
     const found = told.flatMap((event) => (event.kind === 'contribution-stands-out' ? [event] : []));
@@ -88,17 +88,17 @@ describe('rounds with one hostile hospital of eight', () => {
     expect(status).toMatch(/In round 10, the update from h /);
   });
 
-  it('bear one that pulls everything to zero', () => {
+  it('tolerate an update that pulls all weights to zero', () => {
     expect(endOf('zero', defaultAggregation).error).toBeLessThan(calm.error + 0.5);
   });
 
-  it('are lost to a huge one without clipping', () => {
+  it('are ruined by a huge update if there is no clipping', () => {
     expect(endOf('huge', undefined).error).toBeGreaterThan(100);
   });
 });
 
 describe('a server optimiser', () => {
-  it('goes on from a snapshot with the bits of an undisturbed run', () => {
+  it('resumes from a snapshot with a result bit-identical to that of an uninterrupted run', () => {
     const aggregation: AggregationRule = { rule: 'mean', server: { kind: 'fedadam', rate: 0.05 } };
     const run = (isRestarted: boolean): unknown => {
       let coordinator = toyCoordinator({ rounds: 4, aggregation });
@@ -115,7 +115,7 @@ describe('a server optimiser', () => {
   });
 });
 
-describe('steps with one hostile hospital of eight', () => {
+describe('synchronous steps with one hostile hospital of eight', () => {
   const steps = 60;
   function stepsEnd(attack: string): { error: number; told: CoordinatorEvent[] } {
     const coordinator = new FedSgdCoordinator({
@@ -165,7 +165,7 @@ describe('steps with one hostile hospital of eight', () => {
     ['huge', 'huge'],
     ['free', 'unchanged'],
     ['broken', 'not-finite'],
-  ])('end near where they would: %s', (attack, what) => {
+  ])('end close to the result without an attack: %s', (attack, what) => {
     const { error, told } = stepsEnd(attack);
     expect(error).toBeLessThan(calm.error + 0.15);
     const found = told.flatMap((event) => (event.kind === 'contribution-stands-out' ? [event] : []));

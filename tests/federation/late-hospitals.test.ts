@@ -43,7 +43,7 @@ describe('deadlines that follow measured times', () => {
     expect(federation.hospital(3).draws).toHaveLength(30);
   });
 
-  it('give the first step after the head-only steps the long wait', async () => {
+  it('allow the full deadline for the first step after the head-only steps', async () => {
     const head = { steps: 3, rate: 0.1, penalty: 0.1, tensors: ['w'] };
     const federation = new MaskedFederation({ ...measured, plan: { ...plan, head } });
     await run(federation, 2, 10, 10);

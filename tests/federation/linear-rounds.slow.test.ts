@@ -13,7 +13,7 @@ describe.each([
   ['with secure aggregation', true],
   ['without secure aggregation', false],
 ])('a study in rounds %s', (_, isSecure) => {
-  it('fits the linear model of one site, trains on from each average, and publishes complete models', async () => {
+  it('fits the same linear model as a single site, continues from each average, and publishes complete models', async () => {
     const study = new LinearRounds({ isSecure, words: true });
     await study.together();
     const site = new LinearSite({ ...shape, train: study.hospitals.flatMap(({ rows }) => rows), encoder: toyEncoder });
@@ -31,7 +31,7 @@ describe.each([
       });
   });
 
-  it('extends the adapter’s mean update by the server’s learning rate', async () => {
+  it('scales the adapter’s mean update by the server’s learning rate', async () => {
     const study = new LinearRounds({ isSecure, maxServerRate: 1.5 });
     await study.together();
     expect(study.hospital(0).trained.map(({ gain }) => gain)).toEqual(
@@ -48,7 +48,7 @@ describe.each([
     expect(study.models.at(-1)?.words?.terms.length).toBeGreaterThan(10);
   });
 
-  it('shortens its sums if the hospitals begin to take turns after the linear stage', async () => {
+  it('needs few further sums if the hospitals begin to take turns online after the linear stage', async () => {
     const study = new LinearRounds({ isSecure });
     await study.together(() => study.stage === 'fitted');
     const before = study.hospital(0).sums;
@@ -57,7 +57,7 @@ describe.each([
     expect(study.models.at(-1)?.decision?.rows).toBe(100);
   });
 
-  it.each([1, 2, 3])('ends with the same bits after kills and restarts (seed %i)', async (seed) => {
+  it.each([1, 2, 3])('gives a bit-identical result after kills and restarts (seed %i)', async (seed) => {
     const [calm, study] = [new LinearRounds({ isSecure }), new LinearRounds({ isSecure })];
     await calm.together();
     const random = createRandom(seed, 'faults');
@@ -82,7 +82,7 @@ describe.each([
   it.each([
     [1, 75],
     [2, undefined],
-  ])('asks no sum of %i hospitals that abstain', async (abstaining, validationRows) => {
+  ])('requests no sums from %i hospitals that abstain', async (abstaining, validationRows) => {
     const study = new LinearRounds({ isSecure, abstaining });
     await study.together();
     expect([study.hospital(0).sums, study.hospital(0).trained.length]).toEqual([0, 3]);
@@ -109,7 +109,7 @@ describe.each([
   });
 });
 
-it('replaces a lasting key instead of hiding a second response under the same masks', async () => {
+it('replaces a persistent key instead of masking a second, different response with the same masks', async () => {
   const journal = memoryJournal();
   const first = await openLastingKey(journal);
   await first.record('request', Uint32Array.of(1));

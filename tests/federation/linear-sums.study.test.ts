@@ -29,7 +29,7 @@ describe.each([
   ['with secure aggregation', true],
   ['with plain gradients', false],
 ])('a study %s', (_, isSecure) => {
-  it('publishes the linear model of one site in round 1, and a better fine-tuned one in round 2', async () => {
+  it('publishes the same linear model as a single site in round 1, and a better fine-tuned one in round 2', async () => {
     const federation = new LinearFederation({ isSecure, words: true });
     await federation.finish();
     const train = federation.hospitals.flatMap((hospital) => hospital.train);
@@ -42,7 +42,7 @@ describe.each([
     expect(tuned).toMatchObject({ decision: { rows: 100 }, baseline });
   });
 
-  it.each([1, 3])('of %i rounds ends with the same bits after kills, restarts and delays', async (rounds) => {
+  it.each([1, 3])('of %i rounds gives a bit-identical result after kills, restarts and delays', async (rounds) => {
     const expected = await new LinearFederation({ isSecure, rounds }).finish();
     const turn = fc.record({
       what: fc.constantFrom('one', 'some', 'kill', 'restart'),
@@ -123,7 +123,7 @@ describe.each([
 });
 
 it.each([0, 1, 3, 10, 20, 25, 30, 35])(
-  'finishes with a valid model if one hospital sends random words from its sum %i on',
+  'finishes with a valid model if one hospital sends random values from its sum %i on',
   async (first) => {
     const federation = new LinearFederation();
     const [hostile, random] = [federation.hospital(3), createRandom(first, 'hostile')];
@@ -144,7 +144,7 @@ it.each([0, 1, 3, 10, 20, 25, 30, 35])(
 );
 
 describe('a hospital', () => {
-  it('sends words that look random, and that add up to the counts of all hospitals', async () => {
+  it('sends values that look random, and that add up to the counts of all hospitals', async () => {
     const { hospitals } = new LinearFederation({ isSecure: false });
     const sent = await Promise.all(
       hospitals.map(async (one) => expectDefined(wordsIn(await one.answer(one.question)), 'words')),
@@ -155,7 +155,7 @@ describe('a hospital', () => {
     expect(total[0]).toBe(240);
   });
 
-  it('adds up to noise with others if the server has asked it something else', async () => {
+  it('makes the sum random if the server sent it a different request than the others', async () => {
     const federation = new LinearFederation();
     await federation.answer();
     const total = async (changed: boolean): Promise<number> => {

@@ -62,7 +62,7 @@ describe('runFederation', () => {
     expect(words).toEqual(['round-started 1', ...roundOf(1), 'round-started 2', ...roundOf(2)]);
   });
 
-  it('gives one hospital after one round what it trained, bit for bit', async () => {
+  it('gives a single hospital its own trained adapter after one round, bit for bit', async () => {
     const coordinator = coordinatorOf(1, 1);
     await take(runFederation({ coordinator, participants: hospitals(1) }));
     const training = toyTraining(0)(1, 1, toyAdapter());
@@ -71,7 +71,7 @@ describe('runFederation', () => {
     expect(adapterHash(coordinator.snapshot().adapter)).toBe(adapterHash(next.value.adapter));
   });
 
-  it('ends with the same bits when it is stopped at any event, any number of times, and continued', async () => {
+  it('gives a bit-identical result when it is stopped at any event, any number of times, and resumed', async () => {
     const undisturbed = coordinatorOf(3, 3);
     const course = await take(runFederation({ coordinator: undisturbed, participants: hospitals(3) }));
     const total = course.length;
@@ -98,7 +98,7 @@ describe('runFederation', () => {
     await fc.assert(property, { numRuns: 60 + stops.length, examples: stops.map((pieces) => [pieces]) });
   });
 
-  it('goes on with the next hospital when the first ones have contributed', async () => {
+  it('resumes with the next hospital if the first ones have already contributed', async () => {
     const coordinator = coordinatorOf(3, 1);
     const events = runFederation({ coordinator, participants: hospitals(3) });
     await take(events, 7);
@@ -113,7 +113,7 @@ describe('runFederation', () => {
     ]);
   });
 
-  it('closes what training opened when it is stopped or aborted', async () => {
+  it('runs the training’s cleanup when it is stopped or aborted', async () => {
     const closed: string[] = [];
     const watching = (train: Train<Step>, id: string): Train<Step> =>
       async function* watched(...args) {
@@ -140,12 +140,12 @@ describe('runFederation', () => {
     expect(closed).toEqual(['h0', 'h0']);
   });
 
-  it('says whom it waits for when hospitals are missing', async () => {
+  it('fails with the names of the hospitals that are missing', async () => {
     const events = runFederation({ coordinator: coordinatorOf(2, 1), participants: hospitals(1) });
     await expect(take(events)).rejects.toThrow('waiting for h1 since');
   });
 
-  it('goes on with a hospital whose contribution comes too late', async () => {
+  it('keeps a hospital in the next round after its contribution came too late', async () => {
     const clock = fakeClock();
     const slow = (train: Train<Step>, id: string): Train<Step> =>
       async function* slowly(...args) {

@@ -35,23 +35,23 @@ function unbindMasks(): void {
   });
 }
 
-describe('a server that tells the others weights whose gradients are 0', () => {
+describe('a server that sends the other hospitals weights whose gradients are 0', () => {
   async function found(): Promise<number> {
     const { others, victim, question } = await atFirstStep();
     const dead = others.map((hospital) => hospital.answer({ ...question, values: adapterOf(0) }));
     return cosine(sumOf(await Promise.all([...dead, victim.answer(question)])), victim.gradient);
   }
 
-  it('gets noise', async () => expect(Math.abs(await found())).toBeLessThan(0.25));
+  it('sees only noise', async () => expect(Math.abs(await found())).toBeLessThan(0.25));
 
-  it('would get the part without the guard', async () => {
+  it('would recover the victim’s gradient if the masks were not bound to the request', async () => {
     unbindMasks();
     expect(await found()).toBeGreaterThan(0.999);
   });
 });
 
 describe.each([{ batch: 32 }, { labelWeights: [1, 2] }, { part: 1 }, { isHeadOnly: true as const }])(
-  'a server that asks twice, and tells one hospital %j the second time',
+  'a server that asks twice, and sends one hospital %j the second time',
   (lie) => {
     async function found(): Promise<number> {
       const { others, victim, question, told } = await atFirstStep();
@@ -66,16 +66,16 @@ describe.each([{ batch: 32 }, { labelWeights: [1, 2] }, { part: 1 }, { isHeadOnl
       );
     }
 
-    it('gets noise', async () => expect(Math.abs(await found())).toBeLessThan(0.25));
+    it('sees only noise', async () => expect(Math.abs(await found())).toBeLessThan(0.25));
 
-    it('would get what that hospital alone changed without the guard', async () => {
+    it('would recover the change in that hospital’s gradient if the masks were not bound to the request', async () => {
       unbindMasks();
       expect(await found()).toBeGreaterThan(0.999);
     });
   },
 );
 
-describe('a server that says that a hospital is missing, and has its answer', () => {
+describe('a server that declares a hospital missing although it has its response', () => {
   async function found(ignoresDraws: boolean): Promise<number> {
     const { others, victim, question, members, of } = await atFirstStep();
     for (const hospital of others) hospital.ignoresDraws = ignoresDraws;
@@ -89,11 +89,11 @@ describe('a server that says that a hospital is missing, and has its answer', ()
     );
   }
 
-  it('learns less from the difference than from the sum', async () => expect(await found(false)).toBeLessThan(0.5));
-  it('would get the part without a new draw', async () => expect(await found(true)).toBeGreaterThan(0.97));
+  it('cannot recover its gradient by subtracting the sums', async () => expect(await found(false)).toBeLessThan(0.5));
+  it('would recover it if the others reused their rows', async () => expect(await found(true)).toBeGreaterThan(0.97));
 });
 
-describe('a server that makes up the other hospitals', () => {
+describe('a server that impersonates the other hospitals', () => {
   async function found(membershipFor: (id: string) => Membership): Promise<number> {
     const { victim, members, of } = await atFirstStep();
     const made = ['h01', 'h02'].map((id) => ({
@@ -117,11 +117,11 @@ describe('a server that makes up the other hospitals', () => {
     await expect(found(() => invited('h01'))).rejects.toThrow(/a key that does not belong to that hospital/);
   });
 
-  it('would get the part with the invitations of both', async () =>
+  it('would recover the victim’s gradient with the invitations of both', async () =>
     expect(await found(invited)).toBeGreaterThan(0.999));
 });
 
-it('a hospital refuses small sets, small batches, steps without masks, and other words under masks that it has used', async () => {
+it('a hospital refuses too few members, small batches, unmasked steps, and reusing masks for different values', async () => {
   const { victim, question, members, told, of } = await atFirstStep();
   const { sum: _sum, ...unmasked } = question.message;
   const refuses = async (asked: Question, why: RegExp): Promise<void> =>

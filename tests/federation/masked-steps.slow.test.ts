@@ -9,8 +9,8 @@ import { memoryJournal, planHash } from './toy-federation.ts';
 const takenBy = ({ draws }: ToyHospital): number[] => draws.map((draw) => (draw.kind === 'rows' ? draw.count : 0));
 const stepsOf = ({ events }: MaskedFederation): number => events.filter(({ kind }) => kind === 'step-completed').length;
 
-describe('steps under masks', () => {
-  it('tell the server the rows of all, and of no single hospital', async () => {
+describe('synchronous steps with secure aggregation', () => {
+  it('reveal the total row count to the server, but no single hospital’s', async () => {
     const federation = new MaskedFederation({ rows: [100, 40, 12, 8] });
     await federation.finish();
     expect(federation.coordinator.state.stepping).toMatchObject({ shares: [], pool: { rows: 160, labels: [148, 12] } });
@@ -18,26 +18,29 @@ describe('steps under masks', () => {
     expect(federation.events.filter(({ kind }) => kind === 'contribution-accepted')).toEqual([]);
   });
 
-  it.each([4, 20])('of %i hospitals add up to the mean by rows, while each message is noise', async (count) => {
-    const federation = new MaskedFederation({ rows: Array.from({ length: count }, () => 40) });
-    await federation.answer();
-    const { hospitals } = federation;
-    const frames = await Promise.all(hospitals.map((hospital) => hospital.answer(federation.questionTo(hospital))));
-    const drawn = hospitals.filter(({ draws }) => draws.length > 0);
-    expect(drawn.flatMap(takenBy).reduce((sum, rows) => sum + rows)).toBeGreaterThanOrEqual(15);
-    const weight = Math.max(1 / count, 1 / 16);
-    const sum = sumOf(frames);
-    // The three largest take a row in every step; of hospitals that are alike, the first three.
-    const weightOf = (hospital: ToyHospital): number => (hospitals.indexOf(hospital) < 3 ? 1 / count : weight);
-    for (const at of [0, 100, width - 1])
-      expect((sum[at] ?? 0) / 2 ** 25).toBeCloseTo(
-        drawn.reduce((all, hospital) => all + weightOf(hospital) * (hospital.gradient[at] ?? 0), 0),
-        6,
-      );
-    expect(Math.abs(cosine(sumOf(frames.slice(0, 1)), federation.hospital(0).gradient))).toBeLessThan(0.25);
-  });
+  it.each([4, 20])(
+    'of %i hospitals add up to the row-weighted mean, while a single message looks random',
+    async (count) => {
+      const federation = new MaskedFederation({ rows: Array.from({ length: count }, () => 40) });
+      await federation.answer();
+      const { hospitals } = federation;
+      const frames = await Promise.all(hospitals.map((hospital) => hospital.answer(federation.questionTo(hospital))));
+      const drawn = hospitals.filter(({ draws }) => draws.length > 0);
+      expect(drawn.flatMap(takenBy).reduce((sum, rows) => sum + rows)).toBeGreaterThanOrEqual(15);
+      const weight = Math.max(1 / count, 1 / 16);
+      const sum = sumOf(frames);
+      // The three largest take a row in every step; of hospitals that are alike, the first three.
+      const weightOf = (hospital: ToyHospital): number => (hospitals.indexOf(hospital) < 3 ? 1 / count : weight);
+      for (const at of [0, 100, width - 1])
+        expect((sum[at] ?? 0) / 2 ** 25).toBeCloseTo(
+          drawn.reduce((all, hospital) => all + weightOf(hospital) * (hospital.gradient[at] ?? 0), 0),
+          6,
+        );
+      expect(Math.abs(cosine(sumOf(frames.slice(0, 1)), federation.hospital(0).gradient))).toBeLessThan(0.25);
+    },
+  );
 
-  it('pass through the rows of all at one pace, with three hospitals in each', async () => {
+  it('sample rows in proportion to each hospital’s size, and more where one hospital would dominate a step', async () => {
     const federation = new MaskedFederation({ rows: [1000, 500, 20, 20, 60] });
     await federation.finish();
     const taken = federation.hospitals.map((hospital) => takenBy(hospital).reduce((sum, rows) => sum + rows, 0));
@@ -46,7 +49,7 @@ describe('steps under masks', () => {
     expect(taken[2]).toBe(Math.ceil((8 * 8 * 20) / 600));
   });
 
-  it('go on without a hospital that misses the deadline, on other rows, and take it back', async () => {
+  it('continue without a hospital that misses the deadline, sample new rows, and readmit it later', async () => {
     const federation = new MaskedFederation();
     await federation.answer();
     const [ash, late] = [federation.hospital(0), federation.hospital(3)];
@@ -63,7 +66,7 @@ describe('steps under masks', () => {
     expect([stepsOf(federation), late.draws.length]).toEqual([8, 7]);
   });
 
-  it('wait where too few are left, and use nothing of who leaves', async () => {
+  it('wait if too few hospitals have responded, and use nothing from a hospital that leaves', async () => {
     const federation = new MaskedFederation();
     await federation.answer();
     await federation.answer(federation.hospitals.slice(2));
@@ -90,7 +93,7 @@ const noiseOf = (): ((id: string) => DistributedDpSgd) => (id) => ({
 it.each([
   ['without noise', {}],
   ['under noise', { noise: noiseOf() }],
-])('kills and restarts end with the same bits %s', async (_, setting) => {
+])('give a bit-identical result after kills and restarts, %s', async (_, setting) => {
   const expected = await new MaskedFederation(setting).finish();
   const turn = fc.record({ what: fc.constantFrom('one', 'all', 'kill', 'restart'), who: fc.nat(3) });
   const property = fc.asyncProperty(fc.array(turn, { maxLength: 14 }), async (turns) => {
@@ -105,8 +108,8 @@ it.each([
   await fc.assert(property, { seed: 1, numRuns: 4 });
 });
 
-describe('shared noise', () => {
-  it('is whole without any one share', async () => {
+describe('distributed DP noise', () => {
+  it('has the full variance even without one hospital’s share', async () => {
     const federation = new MaskedFederation({ noise: noiseOf() });
     const squares: number[] = [];
     for (let part = 0; part < 8; part++) {
@@ -120,7 +123,7 @@ describe('shared noise', () => {
     expect((variance * 3) / 4 / 2 ** 2).toBeCloseTo(1, 1);
   });
 
-  it('counts a step that is tried again as one of the plan', async () => {
+  it('counts a retried step against the planned number of steps', async () => {
     const federation = new MaskedFederation({ noise: noiseOf() });
     const three = federation.hospitals.slice(0, 3);
     await federation.answer(three);
@@ -130,7 +133,7 @@ describe('shared noise', () => {
     expect(federation.coordinator.state.previous).toMatchObject({ examples: 0, loss: 0 });
   });
 
-  it('answers no step twice to a server that was set back, also after a restart of the hospital', async () => {
+  it('takes only the planned number of steps after the server is restored from an older snapshot', async () => {
     const federation = new MaskedFederation({ noise: noiseOf() });
     const backup = federation.coordinator.snapshot();
     for (let step = 0; step < 3; step++) await federation.answer();

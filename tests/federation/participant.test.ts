@@ -115,7 +115,7 @@ describe('a participant', () => {
     await expect(run(messages)).rejects.toMatchObject({ name: 'Failure', code });
   });
 
-  it('stops at bytes that are no frame', async () => {
+  it('stops on bytes that are not a valid frame', async () => {
     const { client, server } = memoryTransport();
     const options = { id: 'a', transport: client, termsHash: planHash, expectedShapes: shapesOf(toyAdapter()) };
     const events = new Participant({ ...options, train: toyTraining(0) }).run();
@@ -124,7 +124,7 @@ describe('a participant', () => {
     await expect(events.next()).rejects.toMatchObject({ code: 'message-invalid' });
   });
 
-  it('warns of a contribution that came late and goes on', async () => {
+  it('warns that its contribution was late, and continues', async () => {
     const adapter = toyAdapter();
     const { kinds } = await run([[refuse('late'), null], [publish(2, adapter), adapter], finished]);
     expect(kinds).toEqual(['warning', 'round-completed']);

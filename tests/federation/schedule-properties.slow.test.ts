@@ -185,7 +185,7 @@ function brokenRules(answered: readonly ReturnType<typeof summaryOf>[]): readonl
 describe.each([true, false])('with secure aggregation: %s', (isSecure) => {
   const setting = { isSecure, words: false, rounds, isOfForm: false };
 
-  it('kills and lost steps end with the undisturbed model, and dropouts cause no refusal', async () => {
+  it('kills and lost steps give the same model as an uninterrupted run, and dropouts cause no refusal', async () => {
     const undisturbed = await new LinearFederation(setting).finish();
     for (const seed of seeds) {
       const hasDropouts = seed % 2 === 1;

@@ -129,7 +129,7 @@ function expectMeanOf(adapter: NamedTensors, ids: readonly string[]): void {
     for (const [index, value] of values.entries()) expect(adapter.get(name)?.values[index]).toBeCloseTo(value, 5);
 }
 
-it('takes hospitals to the means of plain rounds, over several', async () => {
+it('gives the same averages as plain FedAvg over several rounds', async () => {
   const coordinator = coordinatorOf({ rounds: 3 });
   const participants = hospitals.map((id, index) => ({
     id,
@@ -158,7 +158,7 @@ it('takes hospitals to the means of plain rounds, over several', async () => {
       expect(coordinator.adapter.get(name)?.values[index]).toBeCloseTo(value, 4);
 });
 
-it('learns rows and loss of all together, and names nobody’s', async () => {
+it('learns the total row count and the mean loss, but no single hospital’s', async () => {
   const network = new Network(coordinatorOf());
   for (const id of hospitals) network.start(id);
   await network.settle();
@@ -172,8 +172,8 @@ it('learns rows and loss of all together, and names nobody’s', async () => {
   expect(messages.filter((text) => /examples|loss|rows/.test(text))).toEqual([]);
 });
 
-describe('whoever is killed after any message', () => {
-  it.each(['the server', 'a hospital'])('%s: the round ends with the same bits', async (who) => {
+describe('a kill after any message', () => {
+  it.each(['the server', 'a hospital'])('of %s leaves the round’s result bit-identical', async (who) => {
     const expected = await undisturbed();
     for (let after = 0; ; after += 3) {
       const clock = fakeClock();
@@ -191,7 +191,7 @@ describe('whoever is killed after any message', () => {
   });
 });
 
-it('goes on without anyone missing at a deadline, in the sum or before', async () => {
+it('continues without a hospital that has not finished training by the deadline', async () => {
   const clock = fakeClock();
   const network = new Network(coordinatorOf({ clock, deadlineMs: hourMs }));
   for (const id of ['a', 'b', 'c']) network.start(id);
@@ -203,7 +203,7 @@ it('goes on without anyone missing at a deadline, in the sum or before', async (
   expectMeanOf(network.coordinator.adapter, ['a', 'b', 'c']);
 });
 
-it('counts a hospital that dies with its part in the sum, and leaves out one that dies before', async () => {
+it('leaves out a hospital that is killed before it sends its masked update', async () => {
   const clock = fakeClock();
   const network = new Network(coordinatorOf({ clock, deadlineMs: hourMs }));
   for (const id of hospitals) network.start(id);
@@ -221,7 +221,7 @@ it('counts a hospital that dies with its part in the sum, and leaves out one tha
   expectMeanOf(network.coordinator.adapter, ['a', 'b', 'c']);
 });
 
-it('counts on who answers a sum that was given up meanwhile: it has trained, and is there', async () => {
+it('keeps a hospital that responds to a sum that has been abandoned in the meantime', async () => {
   const network = new Network(coordinatorOf({ quorum: 4 }));
   for (const id of hospitals) network.start(id);
   while (network.coordinator.awaited().length !== 1) await network.step();
@@ -233,7 +233,7 @@ it('counts on who answers a sum that was given up meanwhile: it has trained, and
   expectMeanOf(network.coordinator.adapter, hospitals);
 });
 
-it('reveals nothing where too few are left, says so, and tries again with who comes back', async () => {
+it('abandons the sum if too few hospitals remain, reports it, and retries when they return', async () => {
   const clock = fakeClock();
   const network = new Network(coordinatorOf({ clock, deadlineMs: hourMs }));
   for (const id of hospitals) network.start(id);
@@ -249,7 +249,7 @@ it('reveals nothing where too few are left, says so, and tries again with who co
   expect(network.coordinator.state.adapterHash).toBe(await undisturbed());
 });
 
-it('lets the office go on without one, and a hospital leave', async () => {
+it('completes a round after the office excludes a hospital, or after a hospital leaves', async () => {
   const network = new Network(coordinatorOf());
   for (const id of ['a', 'b', 'c']) network.start(id);
   await network.settle();

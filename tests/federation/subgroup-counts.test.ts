@@ -99,7 +99,7 @@ it('declares the sums in the terms, and refuses other tasks and ambiguous spelli
   );
 });
 
-it('tells a hospital whose rows do not match', () => {
+it('warns a hospital whose rows do not match the subgroups', () => {
   expect(subgroupNote({ counts }, [{ group: 'f' }])).toBeNull();
   expect(subgroupNote({ counts }, [{ group: 'f' }, { group: 'w' }])).toContain('1 of the 2 test rows');
   expect(subgroupNote({ counts }, [{}])).toContain('no subgroup column');

@@ -45,7 +45,7 @@ function described(pooled: Pooled, language: 'en' | 'de' = 'en') {
   return describeCount(countViewSchema.parse({ ...view, awaited: [], deadline: null }), terms, language);
 }
 
-it('gives the scores of all rows in one place, and nearly their intervals', () => {
+it('pools to the same scores as a centralised evaluation, and nearly the same intervals', () => {
   const [ash, birch] = [rowsOf(36, 5, 'no acute finding'), rowsOf(24, 5, 'small effusion')];
   const [{ model }, whole] = [pooledOf(ash, birch), writtenMetrics([...ash, ...birch], null)];
   for (const name of ['copy', 'commonest'] as const)
@@ -55,14 +55,14 @@ it('gives the scores of all rows in one place, and nearly their intervals', () =
   expect(model.trivialResponses?.copy.lead?.high).toBeCloseTo(whole.trivialResponses?.copy.lead?.high ?? -1, 2);
 });
 
-it('adds the copy’s scores for a hospital without a commonest response, so that no other hospital’s stand alone', () => {
+it('uses the copy baseline for a hospital without a commonest response, so that no other hospital’s score is exposed', () => {
   const { copy, commonest } =
     pooledOf(rowsOf(30, 5, 'no acute finding'), rowsOf(30, 5, null)).model.trivialResponses ?? {};
   expect([copy?.rouge1, commonest?.rouge1]).toEqual([expect.closeTo(0.4, 6), expect.closeTo(0.2, 6)]);
   expect(pooledOf(rowsOf(30, 5, null), rowsOf(30, 5, null)).model.trivialResponses).not.toHaveProperty('commonest');
 });
 
-it('shows both responses and the model’s lead', () => {
+it('shows both trivial baselines and the model’s lead', () => {
   const pooled = pooledOf(rowsOf(30, 5, 'no acute finding'), rowsOf(30, 5, 'no acute finding'));
   const { table, notes, doubt } = described(pooled);
   expect(table?.rows.map(([name, , rouge1]) => [name, rouge1])).toEqual([
@@ -75,13 +75,13 @@ it('shows both responses and the model’s lead', () => {
   expect(described(pooled, 'de').table?.rows[1]?.[0]).toBe('Kopieren der Eingabe');
 });
 
-it('calls a model that is below the copy not usable', () => {
+it('calls a model unusable if it scores below copying the input', () => {
   expect(described(pooledOf(rowsOf(30, 0, null), rowsOf(30, 0, null))).doubt?.text).toMatch(
     /^This model is not usable, because copying the input .* would help/,
   );
 });
 
-it('is stated in the terms, and only for a model that responds', () => {
+it('is stated in the terms, and only for a generative model', () => {
   expect(termRows(terms).map(({ says }) => renderMessage(says))).toContainEqual(
     expect.stringContaining('copying the input'),
   );

@@ -103,7 +103,7 @@ async function serve(server: SuperLinkInMemory): Promise<NamedTensors> {
 const end = new AbortController().signal;
 
 describe('a hospital on Flower', () => {
-  it('trains when asked, answers with its adapter, and ends with the last round’s', async () => {
+  it('trains on request, replies with its adapter, and ends with the adapter of the last round', async () => {
     const server = new SuperLinkInMemory(app, bundle);
     const hospital = begin(server, folderOf(), end);
     expect(await serve(server)).toEqual(plus(start, 3));
@@ -111,7 +111,7 @@ describe('a hospital on Flower', () => {
     expect(hospital.refused).toEqual([]);
   });
 
-  it('waits until the SuperLink lets go of its process that was killed', async () => {
+  it('waits after a kill until the SuperLink’s registration of the old process has expired', async () => {
     const server = new SuperLinkInMemory(app, bundle);
     const folder = folderOf();
     const killed = new AbortController();
@@ -136,7 +136,7 @@ describe('a hospital on Flower', () => {
     'push-messages',
     'push-object',
     'confirm-message-received',
-  ])('goes on after a cut at %s, and no answer counts twice', async (name) => {
+  ])('recovers from a dropped connection at %s, and no reply counts twice', async (name) => {
     for (const when of ['before', 'after'] as const) {
       const server = new SuperLinkInMemory(app, bundle);
       let cuts = 0;
@@ -181,7 +181,7 @@ describe('a hospital on Flower', () => {
         server.ask('train', new Map([['a', { shape: [9000], values: new Float32Array(9000) }]]), {}),
     ],
     ['something else', 'not generate', (server: SuperLinkInMemory) => server.ask('generate', null, {})],
-  ])('refuses %s in words, and goes on', async (_, words, ask) => {
+  ])('refuses %s with an error message, and continues', async (_, words, ask) => {
     const server = new SuperLinkInMemory(app, bundle);
     const hospital = begin(server, folderOf(), end);
     await expect.poll(() => server.nodeId).not.toBe('');
@@ -192,7 +192,7 @@ describe('a hospital on Flower', () => {
     await hospital.result;
   });
 
-  it('leaves the questions of a run that has ended', async () => {
+  it('skips the requests of a run that has ended', async () => {
     const server = new SuperLinkInMemory(app, bundle);
     const hospital = begin(server, folderOf(), end);
     await expect.poll(() => server.nodeId).not.toBe('');
@@ -202,7 +202,7 @@ describe('a hospital on Flower', () => {
     expect(hospital.refused).toEqual([expect.stringContaining('Run is finished')]);
   });
 
-  it('refuses objects that were changed on the way', async () => {
+  it('refuses objects that were altered in transit', async () => {
     const server = new SuperLinkInMemory(app, bundle);
     const hospital = begin(server, folderOf(), end);
     await expect.poll(() => server.nodeId).not.toBe('');
@@ -214,7 +214,7 @@ describe('a hospital on Flower', () => {
   });
 });
 
-it('proves in rounds which hospital it is, for its own node id and a well-formed challenge only', async () => {
+it('proves its identity during training in rounds, only for its own node id and a well-formed challenge', async () => {
   const [server, stop] = [new SuperLinkInMemory(app, bundle), new AbortController()];
   const { result } = begin(server, folderOf(), stop.signal);
   const replyTo = async (challenge: string) => {

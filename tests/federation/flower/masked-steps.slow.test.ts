@@ -97,7 +97,7 @@ async function takePart(terms: StudyTerms, id: string, link: SuperLinkInMemory, 
 }
 
 it.for([withoutProofs, withProofs])(
-  'end with the adapter of the own server, though an answer is cut, the app is started again and the last message is lost: %#',
+  'ends with the same adapter as on Cloister’s server, despite a dropped reply, a restart and a lost last message: %#',
   async (terms) => {
     const folder = temporaryFolder();
     const [database, ownDatabase] = [StudyDatabase.open(join(folder, 'app')), StudyDatabase.open(join(folder, 'own'))];
@@ -223,7 +223,7 @@ describe('a node', () => {
       'another node’s answer to its challenge',
       ({ proofOf, challenges }) => [proofOf({ node: '2', challenge: challenges.get('1') ?? '' })],
     ],
-  ])('gets no place and no model with %s', async (_, framesFor) => {
+  ])('is not admitted and gets no model with %s', async (_, framesFor) => {
     const run = startRun();
     const { steps, clock, online, proofOf } = run;
     const stranger = { node: '1', frames: [...framesFor(run), await joinFrame('ash')] };

@@ -41,7 +41,7 @@ describe('objects of flwr 1.42', () => {
     });
   });
 
-  it('writes arrays, figures and the metadata of an answer to the same bytes', () => {
+  it('serialises a reply’s array chunks, metrics and metadata to the same bytes as flwr', () => {
     const reply = replyObject(metadata, { arrays, metrics: { 'num-examples': 40, loss: 0.5 } });
     const theirs = new Set(Object.values(golden.reply.objects));
     const ours = [...allObjects(reply).values()].map(({ content }) => Buffer.from(content));
@@ -54,14 +54,14 @@ describe('objects of flwr 1.42', () => {
     expect(idsOf(treeOf(reply)).size).toBe(ours.length);
   });
 
-  it('reads its own answer again, whatever the length of an array', () => {
+  it('reads back its own reply with a very long array', () => {
     const long = new Map([['long', { shape: [1_400_000], values: new Float32Array(1_400_000).fill(0.5) }]]);
     const reply = replyObject(metadata, { arrays: long });
     const contents = new Map([...allObjects(reply)].map(([id, { content }]) => [id, content]));
     expect(readRequestContent(contents, reply.id).arrays).toEqual(long);
   });
 
-  it('refuses an object that is not what its id names', () => {
+  it('refuses an object whose content does not match its id', () => {
     const contents = contentsOf(golden.asked);
     for (const [id, content] of contents) {
       const changed = new Map(contents).set(id, Uint8Array.of(...content.subarray(0, -1), (content.at(-1) ?? 0) ^ 1));
@@ -73,7 +73,7 @@ describe('objects of flwr 1.42', () => {
   });
 });
 
-describe('arrays of numpy', () => {
+describe('NumPy arrays', () => {
   const read = (name: string) => readNpy(bytesOf(golden.npy[name] ?? ''));
 
   it('reads floats of every size and order', () => {
@@ -83,7 +83,7 @@ describe('arrays of numpy', () => {
     expect(readNpy(writeNpy(weight))).toEqual(weight);
   });
 
-  it('refuses other things, and an array that is cut', () => {
+  it('refuses integer arrays, truncated arrays and other formats', () => {
     expect(() => read('int64')).toThrow('only float arrays');
     expect(() => readNpy(writeNpy(weight).subarray(0, -4))).toThrow('length does not match its shape');
     expect(() => readNpy(Uint8Array.of(1, 2, 3))).toThrow('not in NumPy’s .npy format');

@@ -111,8 +111,8 @@ function study(counts: CountTerms, lie = (message: CountMessage, _hospital: stri
   };
 }
 
-describe('the feasibility', () => {
-  it('waits for all, goes on without one when the office says so, and holds the training until the office decides', async () => {
+describe('the feasibility count', () => {
+  it('waits for all hospitals unless the office excludes one, and holds the training until the office decides', async () => {
     const { add, count, status, order, sent, restart } = study({ feasibility: true });
     const added = [add('ash', 10), add('birch', 20)];
     await expect.poll(status).toBe('Counting rows: waiting for cedar and elm.');
@@ -127,7 +127,7 @@ describe('the feasibility', () => {
     for (const heard of await Promise.all(added)) expect(heard).toMatchObject({ training: 'begun' });
   });
 
-  it('opens no sum of fewer than three, and can be called off', async () => {
+  it('reveals no sum of fewer than three hospitals, and lets the office cancel the study', async () => {
     const { add, count, order, sent } = study({ feasibility: true });
     const objection = async () => await Promise.resolve('Its permission has ended.');
     const added = [add('ash', 10), add('birch', 20), add('cedar', 40, { objection }), add('elm', 5, { counts: null })];
@@ -141,7 +141,7 @@ describe('the feasibility', () => {
   });
 });
 
-describe('figures', () => {
+describe('test results', () => {
   it('have one positive label, however common it is at a hospital or in the sum', async () => {
     const { add, count, terms } = study(validating);
     const positives = [7, 57, 58, 59];
@@ -157,7 +157,7 @@ describe('figures', () => {
     );
   });
 
-  it('are given up at the office’s deadline if too few hospitals have come', async () => {
+  it('are abandoned at the office’s deadline if too few hospitals have connected', async () => {
     const { add, count, order, sent } = study(validating);
     const added = [add('ash', 10), add('birch', 20)];
     await expect.poll(() => count()?.awaited).toEqual(['cedar', 'elm']);
@@ -166,18 +166,21 @@ describe('figures', () => {
     expect(sent.filter(({ words }) => words > 0)).toEqual([]);
   });
 
-  it.each(['shares', 'masked', 'open'])('are those of all when the server restarts at %s', async (stage) => {
-    const { add, count, restart, sent } = study(validating);
-    let hasRestarted = false;
-    const once = (kind: string): void => {
-      if (kind === stage && !hasRestarted) restart();
-      hasRestarted ||= kind === stage;
-    };
-    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, {}, once)));
-    expect(count()).toMatchObject({ state: 'done', hospitals, pooled: { model: { examples: 86 } }, byHospital: [] });
-    // Most counts are zero; under masks none is.
-    expect(Math.min(...sent.filter(({ words }) => words > 0).map(({ words }) => words))).toBeGreaterThan(30_000);
-  });
+  it.each(['shares', 'masked', 'open'])(
+    'include all hospitals if the server restarts at the stage %s',
+    async (stage) => {
+      const { add, count, restart, sent } = study(validating);
+      let hasRestarted = false;
+      const once = (kind: string): void => {
+        if (kind === stage && !hasRestarted) restart();
+        hasRestarted ||= kind === stage;
+      };
+      await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, {}, once)));
+      expect(count()).toMatchObject({ state: 'done', hospitals, pooled: { model: { examples: 86 } }, byHospital: [] });
+      // Most counts are zero; under masks none is.
+      expect(Math.min(...sent.filter(({ words }) => words > 0).map(({ words }) => words))).toBeGreaterThan(30_000);
+    },
+  );
 
   it.each([
     [1, ['ash'], hiding],
@@ -186,17 +189,20 @@ describe('figures', () => {
     [4, hospitals, hiding],
     [1, ['ash'], validating],
     [2, [], validating],
-  ])('go by name where %i of four allow it only if none or three stay unnamed', async (allowing, named, counts) => {
-    const { add, count, sent } = study(counts);
-    const heard = await Promise.all(
-      hospitals.map(async (name, at) => await add(name, 20 + at, { allowsIndividualResults: at < allowing })),
-    );
-    expect(count()?.byHospital.map(({ hospital }) => hospital)).toEqual(named);
-    expect(sent.filter(({ kind }) => kind === 'own')).toHaveLength(named.length);
-    for (const one of heard) expect(one).toMatchObject({ state: 'done', byHospital: [] });
-  });
+  ])(
+    'are named per hospital, when %i of four allow it, only if none or three stay unnamed',
+    async (allowing, named, counts) => {
+      const { add, count, sent } = study(counts);
+      const heard = await Promise.all(
+        hospitals.map(async (name, at) => await add(name, 20 + at, { allowsIndividualResults: at < allowing })),
+      );
+      expect(count()?.byHospital.map(({ hospital }) => hospital)).toEqual(named);
+      expect(sent.filter(({ kind }) => kind === 'own')).toHaveLength(named.length);
+      for (const one of heard) expect(one).toMatchObject({ state: 'done', byHospital: [] });
+    },
+  );
 
-  it('do not go by name to a server that asks although two hospitals would stay unnamed', async () => {
+  it('are not sent per hospital to a server that asks although only two hospitals would stay unnamed', async () => {
     const asked = new Set<string>();
     const { add, count, sent } = study(hiding, (message, hospital) => {
       if (message.kind !== 'state' || message.next !== 'over' || asked.has(hospital)) return message;
@@ -245,7 +251,7 @@ describe('figures', () => {
     expect(count()?.pooled?.baseline?.examples).toBe(sending === 4 ? 80 : undefined);
   });
 
-  it('of a validator that is invited later go by its name, as its terms say', async () => {
+  it('of a validator that is invited later are reported under its name, as its terms say', async () => {
     const { add, count, terms } = study(validating);
     await add('fir', 30);
     expect(count()).toMatchObject({

@@ -154,7 +154,7 @@ it('without attestation, a changed key is refused until the new code is confirme
   expect([birch.shared, accepts(again, 'birch', birch)]).toEqual([first.shared, true]);
 });
 
-it('on another server, a running hospital that confirmed no code accepts a lost folder’s successor, and says so', async () => {
+it('on another server, a running hospital that confirmed no code accepts a peer’s replacement key, and shows it', async () => {
   const { connect, found, folders } = openStudy();
   await found();
   const ash = connect('ash');

@@ -23,7 +23,7 @@ import {
 const { signal } = new AbortController();
 
 describe('a hospital that leaves', () => {
-  it('is out once the server has it on disk, and what it sent for the open round is erased', async () => {
+  it('is excluded across a server restart, and its contribution to the open round is erased', async () => {
     const folder = temporaryFolder();
     const server = openToyServer(folder);
     const ash = { invitation: invitationFor('ash'), device: newDevice() };
@@ -54,7 +54,7 @@ describe('a hospital that leaves', () => {
     expect(adapter.get('b')?.values[1]).toBe(3 + 1 / 8);
   });
 
-  it('leaves the others the last round, and the office does not wait for too few test results', async () => {
+  it('ends the study with the last complete round for the others, and too few test results are not awaited', async () => {
     const hospitals = ['ash', 'birch', 'cedar'];
     const terms = toyTerms({ hospitals, minimumHospitals: 3, counts: { results: 'pooled' } });
     const server = opened(temporaryFolder(), { terms });
@@ -84,7 +84,7 @@ describe('a hospital that leaves', () => {
       .toMatchObject([{ state: 'too-few', awaited: [] }]);
   });
 
-  it('ends the study for the others where the terms ask for more of them', async () => {
+  it('makes the study fail for the others if the terms require more hospitals than remain', async () => {
     const terms = toyTerms({ minimumHospitals: 2 });
     const server = opened(temporaryFolder(), { terms });
     const birch = toEnd(
@@ -103,8 +103,8 @@ describe('a hospital that leaves', () => {
   });
 });
 
-describe('a place that is freed', () => {
-  it('is for another computer with a new invitation; those of before are void', async () => {
+describe('a hospital’s enrolment that is reset', () => {
+  it('admits another computer with a new invitation, and revokes the earlier invitations', async () => {
     const folder = temporaryFolder();
     const terms = toyTerms({ hospitals: ['ash'], rounds: 1 });
     const server = openToyServer(folder, { terms });

@@ -17,7 +17,7 @@ async function listening(change: Partial<ListenOptions>) {
   return open;
 }
 
-it('outlives whoever it turns away and then sends nonsense', async () => {
+it('survives a rejected client that then sends malformed frames', async () => {
   const { address } = await listening({ maxConnections: 0 });
   const socket = connect(address.port, address.host);
   const key = Buffer.alloc(16).toString('base64');
@@ -33,7 +33,7 @@ it('outlives whoever it turns away and then sends nonsense', async () => {
   expect(health.status).toBe(200);
 });
 
-it('names the flag of the address that is taken', async () => {
+it('names the flag whose address is already in use', async () => {
   const { address } = await listening({});
   await expect(listening({ metricsAddress: address })).rejects.toMatchObject({
     code: 'option-invalid',
@@ -41,7 +41,7 @@ it('names the flag of the address that is taken', async () => {
   });
 });
 
-it('tells whoever watches for whom a round waits, under names that Prometheus’ own tools accept', async () => {
+it('exports the awaited hospitals as metrics that follow Prometheus’ naming rules', async () => {
   const { metricsAddress } = await listening({ metricsAddress: anyPort });
   const text = await (await fetch(`http://127.0.0.1:${metricsAddress?.port}/metrics`)).text();
   expect(text).toMatch(/^cloister_hospital_awaited\{hospital="ash"\} 1$/m);
@@ -53,7 +53,7 @@ it('tells whoever watches for whom a round waits, under names that Prometheus’
     expect(name.endsWith('_total'), name).toBe(type === 'counter');
 });
 
-it('is not well while it cannot save, and says why', async () => {
+it('fails the health check while it cannot save, and gives the cause', async () => {
   const server = openedToyServer(temporaryFolder());
   const { address } = await listening({ server });
   const health = async () => {

@@ -81,14 +81,14 @@ it.each<[string, Partial<StudyTerms>, string, RegExp]>([
   expect((await link.view()).hospitals.filter(({ isAwaited }) => isAwaited)).toHaveLength(4);
 });
 
-it('an attested closed study that needs all hospitals accepts that order, as earlier releases did', async () => {
+it('an attested closed study that needs all hospitals lets the office exclude one, as earlier releases did', async () => {
   const terms = toyTerms({ minimumHospitals: 2 });
   const link = await officeAt(openedToyServer(temporaryFolder(), { terms }), terms);
   await link.order({ kind: 'without', hospital: 'ash' });
   expect((await link.view()).hospitals.filter(({ isAwaited }) => isAwaited)).toHaveLength(1);
 });
 
-it('goes on without a hospital that never comes, and gets the adapter of each round and who gave how much', async () => {
+it('continues without a hospital that never joins, and gets each round’s adapter and each hospital’s row count', async () => {
   const terms = toyTerms({ ...three, hospitals: [...three.hospitals] });
   const server = openedToyServer(temporaryFolder(), { terms });
   const ends = joined(() => server, terms, ['ash', 'birch']);
@@ -110,7 +110,7 @@ it('goes on without a hospital that never comes, and gets the adapter of each ro
   await expect(link.adapterOf(3)).rejects.toEqual(refusalOf('option-invalid', /no adapter for round 3/));
 });
 
-it('pauses, goes on, and ends a study early with the last complete round', async () => {
+it('pauses, resumes, and ends a study early with the last complete round', async () => {
   const terms = toyTerms({ rounds: 9 });
   const server = openedToyServer(temporaryFolder(), { terms });
   const link = await officeAt(server, terms);
@@ -130,7 +130,7 @@ it('pauses, goes on, and ends a study early with the last complete round', async
   expect((await link.view()).completed.at(-1)?.adapterHash).toBe(adapterHash(one?.adapter ?? new Map()));
 });
 
-it('tells a hospital that its part of the last round came too late', async () => {
+it('warns a hospital that its contribution to the last round came too late', async () => {
   const terms = toyTerms({ ...three, hospitals: [...three.hospitals], rounds: 1 });
   const server = openedToyServer(temporaryFolder(), { terms });
   let letGo = (): void => undefined;
@@ -187,7 +187,7 @@ it('counts a row once, however often it took part in steps', async () => {
   ]);
 });
 
-it('is known by its key alone', async () => {
+it('refuses an office connection with a different key', async () => {
   const server = openedToyServer(temporaryFolder());
   await expect(officeAt(server, toyTerms(), generateKeyPairSync('ed25519').privateKey)).rejects.toBeDefined();
 });
@@ -230,7 +230,7 @@ it('renews the policy without inviting anybody again', async () => {
   expect(kept).toHaveLength(2);
 });
 
-it('adds a hospital where the terms say so, and nobody agrees again', async () => {
+it('adds a hospital if the terms allow it, without a new approval from the others', async () => {
   const terms = toyTerms({ mayAddHospitals: true, minimumHospitals: 2 });
   const server = openedToyServer(temporaryFolder(), { terms });
   const [first, , added] = await joined(() => server, terms, ['ash', 'birch', 'dahlia']);
@@ -238,7 +238,7 @@ it('adds a hospital where the terms say so, and nobody agrees again', async () =
   expect(server.view().hospitals.map(({ hospital }) => hospital)).toEqual(['ash', 'birch', 'dahlia']);
 });
 
-it('sees two computers with the folder of one hospital, and tells one of them', async () => {
+it('detects two computers that use the same hospital’s folder, and refuses one of them', async () => {
   const server = openedToyServer(temporaryFolder());
   const device = newDevice();
   const stop = new AbortController();

@@ -31,7 +31,7 @@ function heldJournal(until: Promise<void>): Pick<Journal, 'read' | 'write'> {
   };
 }
 
-it('goes on with the masked sum after it was gone, and keeps no number of a single hospital', async () => {
+it('resumes secure aggregation after a server restart, and stores no single hospital’s values', async () => {
   const folder = temporaryFolder();
   let server = openToyServer(folder, { terms });
   onTestFinished(() => server.close());
@@ -65,7 +65,7 @@ it('goes on with the masked sum after it was gone, and keeps no number of a sing
   expect(readFileSync(join(folder, 'study.sqlite')).length).toBeGreaterThan(0);
 });
 
-it('asks a question that earlier releases do not know before it announces a round', async () => {
+it('sends a request that earlier releases do not know before it announces a round', async () => {
   const server = openedToyServer(temporaryFolder(), { terms });
   const heard: string[] = [];
   const listening = toyHospital(() => server, {

@@ -136,7 +136,7 @@ const statesOf = (folder: string, hospital: string): string => join(folder, 'hid
 const perHospital = (value: number): number => 3 * (1 + 2) * width * value;
 
 describe('a split study', () => {
-  it('trains on what all hospitals sent, tells all the same, and keeps nothing of it', async () => {
+  it('trains on all hospitals’ hidden states, sends each the same adapter, and deletes the states', async () => {
     const folder = temporaryFolder();
     const server = opened(folder);
     const [ash, birch] = [splitHospital(() => server, 'ash', 1), splitHospital(() => server, 'birch', 2)];
@@ -154,7 +154,7 @@ describe('a split study', () => {
     await expect.poll(() => existsSync(statesOf(folder, 'ash'))).toBe(false);
   });
 
-  it('asks for nothing twice after the server was gone, and can read nothing until its hospitals are back', async () => {
+  it('stores hidden states encrypted, and requests none of them again after a server restart', async () => {
     const folder = temporaryFolder();
     let server = opened(folder);
     const ash = splitHospital(() => server, 'ash', 1);
@@ -171,7 +171,7 @@ describe('a split study', () => {
     expect(ash.read).toEqual([0, 1, 2, 3]);
   });
 
-  it('deletes what a hospital sent when it withdraws, and goes on without it', async () => {
+  it('deletes what a hospital sent when it withdraws, and continues without it', async () => {
     const folder = temporaryFolder();
     let server = opened(folder);
     const ash = splitHospital(() => server, 'ash', 1);
@@ -213,7 +213,7 @@ describe('a split study', () => {
     await expect.poll(() => existsSync(statesOf(folder, 'birch'))).toBe(false);
   });
 
-  it('whose training broke begins it again when its hospitals come back', async () => {
+  it('restarts a failed training when its hospitals reconnect', async () => {
     let isBroken = true;
     const trainLater: ServerLayersWork['train'] = async function* (...given) {
       if (isBroken) throw new Failure('disk-full', 'The disk of the server is full.');
@@ -230,7 +230,7 @@ describe('a split study', () => {
     expect(hospitals.map(({ read }) => read.length)).toEqual([4, 4]);
   });
 
-  it('begins at the deadline with those who have sent; who comes later is part of the next round', async () => {
+  it('starts at the deadline with the hospitals that have uploaded, and includes a late one from the next round', async () => {
     const terms = splitTerms({ deadlineSeconds: 0.2 });
     let letGo = (): void => undefined;
     const isLetGo = new Promise<void>((resolve) => (letGo = resolve));
@@ -250,7 +250,7 @@ describe('a split study', () => {
     expect(trained).toEqual([6, 12]);
   });
 
-  it('keeps the model where the terms say so, and answers with it', async () => {
+  it('keeps the model on the server if the terms say so, and serves predictions with it', async () => {
     const terms = splitTerms();
     const kept = { ...terms, recipe: { ...terms.recipe, split: { ...split, keepsModel: true as const } } };
     const server = opened(temporaryFolder(), kept);
@@ -294,7 +294,7 @@ describe('a split study', () => {
     ['states of another model', 3, { width: 2 }],
     ['texts that are too long', 3, { texts: [1, 9].map((tokens) => ({ tokens, label: 0, answer: [] })) }],
     ['classes that there are not', 3, { texts: [1, 2].map((tokens) => ({ tokens, label: 2, answer: [] })) }],
-  ])('takes no %s from one hospital, and goes on with the others', async (_, value, part) => {
+  ])('rejects %s from one hospital, and continues with the others', async (_, value, part) => {
     const terms = splitTerms({ deadlineSeconds: 0.2 });
     const codes: unknown[] = [];
     const server = opened(temporaryFolder(), terms, { log: (event, { code }) => codes.push(event, code) });
@@ -307,7 +307,7 @@ describe('a split study', () => {
     await bad;
   });
 
-  it('asks again for what the key of a hospital that comes back does not open', async () => {
+  it('requests the stored parts again if a returning hospital’s key does not decrypt them', async () => {
     const terms = splitTerms();
     const folder = temporaryFolder();
     const server = opened(folder);
@@ -337,7 +337,7 @@ describe('a split study', () => {
     expect(await offer(9)).toBe(4);
   });
 
-  it('answers several hospitals in turn, and says so; not one that has left', async () => {
+  it('queues the queries of several hospitals, reports that it is busy, and refuses a hospital that has left', async () => {
     const terms = splitTerms({ minimumHospitals: 1 });
     const kept = { ...terms, recipe: { ...terms.recipe, split: { ...split, keepsModel: true as const } } };
     let letGo = (): void => undefined;
@@ -381,7 +381,7 @@ describe('a split study', () => {
     expect(heard.at(-1)).toBe('ash failed');
   });
 
-  it('gets nothing where the server’s hardware did not prove itself, whatever the policy lets pass', async () => {
+  it('receives no data if the server fails hardware attestation, even if the policy allows simulation', async () => {
     const terms = splitTerms({ isSimulated: false, minimumHospitals: 2 });
     const folder = temporaryFolder();
     const server = opened(folder, terms);

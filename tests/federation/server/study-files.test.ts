@@ -10,7 +10,7 @@ import { expectSendable } from '../../../src-enclave/workflows/runs/plan/sent-ad
 import { makeStudyOnDisk, simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-it('the operator’s one file has all that a server needs, also in a folder that a container mounts, and not the key of the office', async () => {
+it('the operator’s file has all that a server needs, also when it is in a mounted folder, but not the office’s key', async () => {
   const { study, terms, folder } = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
   const office = readOfficeFolder(study);
   const file = await writeForOperator(office, 'wss://study.example:7443', simulatedPolicy);
@@ -29,7 +29,7 @@ it('the operator’s one file has all that a server needs, also in a folder that
   expect(readStudyFiles(study)).toMatchObject({ terms, officeKey: office.officeKey });
 });
 
-it('a study whose adapter no message can carry is refused before anything is computed', () => {
+it('a study whose adapter is too large for a message is refused before anything is computed', () => {
   const adapter = (rows: number, ...sparse: string[]) => ({
     layout: layOutParameters([['a', [rows, 1024]]]),
     sparseParameterNames: new Set(sparse),

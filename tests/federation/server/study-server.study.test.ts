@@ -56,7 +56,7 @@ describe('a study', () => {
     expect(server.status()).toMatch(/All 2 rounds are complete/);
   });
 
-  it('goes on after the server was gone, with what it had acknowledged', async () => {
+  it('resumes after a server restart with the contributions that it had acknowledged', async () => {
     const folder = temporaryFolder();
     let server = openToyServer(folder);
     onTestFinished(() => server.close());
@@ -122,8 +122,8 @@ it('holds no adapter in memory that it has on disk', async () => {
   await expect(ash).rejects.toThrow(/abort/);
 });
 
-describe('a server lets in', () => {
-  it('one computer for each hospital: the first that showed the secret of its invitation', async () => {
+describe('a server admits', () => {
+  it('one computer per hospital: the first that presents the invitation’s secret', async () => {
     const server = opened(temporaryFolder(), { terms: toyTerms({ hospitals: ['ash'] }) });
     const invitation = invitationFor('ash', { terms: toyTerms({ hospitals: ['ash'] }) });
     const device = newDevice();
@@ -140,7 +140,7 @@ describe('a server lets in', () => {
     );
   });
 
-  it('nobody with an invitation that expired unused, and keeps those who had used theirs', async () => {
+  it('no hospital whose invitation expired unused, but still one that had already used it', async () => {
     const terms = toyTerms({ hospitals: ['ash'] });
     const server = opened(temporaryFolder(), { terms });
     const expiresAt = new Date(Date.now() - 1000).toISOString();
@@ -159,7 +159,7 @@ describe('a server lets in', () => {
     ).resolves.toBeDefined();
   });
 
-  it('nobody whose invitation another study made, and takes no place for them', async () => {
+  it('no hospital with an invitation from another study, and still admits the real one afterwards', async () => {
     const folder = temporaryFolder();
     const server = opened(folder);
     const stranger = invitationFor('ash', {}, Buffer.alloc(32, 3));
@@ -176,14 +176,14 @@ describe('a server lets in', () => {
     await expect(Promise.all(ends)).resolves.toHaveLength(2);
   });
 
-  it('nobody who goes by another policy', async () => {
+  it('no hospital that uses a different policy', async () => {
     const server = opened(temporaryFolder());
     const policy = simulatedPolicy.replace('"version":1', '"version":2');
     expect(await refused(server, { invitation: invitationFor('ash', { policy }) })).toEqual(refusal('policy-mismatch'));
   });
 });
 
-describe('a hospital stops for good', () => {
+describe('a hospital stops without retrying', () => {
   it('when it approved other terms than the server has', async () => {
     const server = opened(temporaryFolder());
     const invitation = invitationFor('ash', { terms: toyTerms({ rounds: 3 }) });
@@ -230,11 +230,11 @@ describe('a hospital stops for good', () => {
   });
 });
 
-describe('a hospital goes on by itself', () => {
+describe('a hospital reconnects automatically', () => {
   it.each([
     ['cut', () => null],
     ['altered', (bytes: Uint8Array) => bytes.map((byte, index) => (index === bytes.length - 1 ? byte ^ 1 : byte))],
-  ])('when a message is %s, at any place', async (_, trouble) => {
+  ])('when a message is %s, at any point of the protocol', async (_, trouble) => {
     const undisturbed = opened(temporaryFolder());
     const invitations = ['ash', 'birch'].map((hospital) => invitationFor(hospital));
     const calm = await Promise.all(
@@ -272,7 +272,7 @@ describe('a hospital goes on by itself', () => {
     }
   });
 
-  it('and says since when it is offline, why, and when it tries again', async () => {
+  it('and reports that it is offline, the cause, and when it will retry', async () => {
     const server = opened(temporaryFolder(), { terms: toyTerms({ hospitals: ['ash'] }) });
     let attempts = 0;
     const invitation = invitationFor('ash', { terms: toyTerms({ hospitals: ['ash'] }) });
@@ -290,14 +290,14 @@ describe('a hospital goes on by itself', () => {
   });
 });
 
-describe('the state of a server', () => {
-  it('of other terms is not taken up', () => {
+describe('a server’s saved state', () => {
+  it('is refused if it belongs to other terms', () => {
     const folder = temporaryFolder();
     openToyServer(folder).close();
     expect(() => openToyServer(folder, { terms: toyTerms({ rounds: 9 }) })).toThrow(refusal('plan-mismatch'));
   });
 
-  it('that has seen a newer policy is not served with an older one', () => {
+  it('is refused with an older policy than it has already seen', () => {
     const folder = temporaryFolder();
     openToyServer(folder, { policyBytes: policyOf(4) }).close();
     expect(() => openToyServer(folder, { policyBytes: policyOf(3) })).toThrow(
@@ -305,7 +305,7 @@ describe('the state of a server', () => {
     );
   });
 
-  it('remembers a policy that came later', () => {
+  it('records a policy upgrade, and then refuses the earlier version', () => {
     const folder = temporaryFolder();
     for (const version of [1, 2]) openToyServer(folder, { policyBytes: policyOf(version) }).close();
     expect(() => openToyServer(folder, { policyBytes: policyOf(1) })).toThrow(
@@ -313,7 +313,7 @@ describe('the state of a server', () => {
     );
   });
 
-  it('of a newer version of Cloister is left as it is', () => {
+  it('is refused if a newer version of Cloister wrote it', () => {
     const folder = temporaryFolder();
     openToyServer(folder).close();
     const database = new Database(join(folder, 'study.sqlite'));
@@ -322,7 +322,7 @@ describe('the state of a server', () => {
     expect(() => openToyServer(folder)).toThrow(refusal('state-newer', /newer version of Cloister/));
   });
 
-  it('that lost a contribution it had counted is refused', async () => {
+  it('is refused if a counted contribution is missing', async () => {
     const folder = temporaryFolder();
     const server = openToyServer(folder);
     const stop = new AbortController();
@@ -338,7 +338,7 @@ describe('the state of a server', () => {
   });
 });
 
-it('trains nothing twice for the same round', async () => {
+it('spares a hospital that reconnects from training the same round twice', async () => {
   // A hospital whose connection is lost after its contribution arrived is not asked again.
   const server = opened(temporaryFolder());
   let trained = 0;

@@ -23,7 +23,7 @@ function readOrRefuse(table: Uint8Array): readonly Uint8Array[] {
 }
 
 describe('a certificate table', () => {
-  it('gives what is known and there', () => {
+  it('returns only the known, non-empty entries', () => {
     const table = certificateTable([
       ['ffffffff-0000-0000-0000-000000000001', bytes(9, 9)],
       [guids.ark, bytes(0, 0)],
@@ -33,7 +33,7 @@ describe('a certificate table', () => {
     expect(readCertificateTable(table)).toEqual([bytes(40, 3), bytes(50, 4)]);
   });
 
-  it('gives the leaf that signed the report, and both for bytes that are no report', () => {
+  it('returns the leaf that signed the report, or both leaves if there is no valid report', () => {
     const table = certificateTable(both);
     const byVcek = makeReport();
     // Bits 2 to 4 at 0x48 name the key that signed.
@@ -44,12 +44,12 @@ describe('a certificate table', () => {
     expect(readCertificateTable(table)).toHaveLength(2);
   });
 
-  it('that is empty, or cut within its first entry, has nothing', () => {
+  it('that is empty, or truncated within its first entry, has no certificates', () => {
     expect(readCertificateTable(new Uint8Array())).toEqual([]);
     expect(readCertificateTable(certificateTable(both).subarray(0, 23))).toEqual([]);
   });
 
-  it('is refused when an entry points outside of it, or comes twice', () => {
+  it('is refused if an entry points outside the table or appears twice', () => {
     const outside = certificateTable(both);
     outside.writeUInt32LE(0xffff_ffff, 16);
     const twice = certificateTable([...both, [guids.vcek, bytes(30, 5)]]);
@@ -59,7 +59,7 @@ describe('a certificate table', () => {
     );
   });
 
-  it('of any bytes is read or refused, and gives no more than it has', () => {
+  it('of arbitrary bytes is read or refused, and never returns more than it contains', () => {
     const entry = fc.tuple(fc.constantFrom(...Object.values(guids)), fc.uint8Array({ maxLength: 60 }));
     const altered = fc.record({
       parts: fc.array(entry, { maxLength: 6 }),

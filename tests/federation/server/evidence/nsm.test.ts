@@ -53,7 +53,7 @@ process.stdout.write(document);`;
 const asked = (file: string): unknown => JSON.parse(readFileSync(join(file, '..', 'asked.json'), 'utf8'));
 
 describe('the helper for /dev/nsm', () => {
-  it('gives a document, which verifies and answers its own question alone', async () => {
+  it('returns a document that verifies, but not against other report data', async () => {
     const nsmHelper = helper(recording);
     const provider = await openProvider('nsm', { tsmFolder: '/nowhere', collateralFiles: [], nsmHelper });
     const made = await provider.make(reportData, nonce);
@@ -65,7 +65,7 @@ describe('the helper for /dev/nsm', () => {
     );
   });
 
-  it('is given both values in hexadecimal, and nothing of the server’s environment', async () => {
+  it('receives the report data and nonce in hexadecimal, and none of the server’s environment', async () => {
     vi.stubEnv('SERVER_SECRET', 'planted');
     const nsmHelper = helper(recording);
     const provider = await nsmProvider({ nsmHelper });
@@ -102,12 +102,12 @@ describe('the helper for /dev/nsm', () => {
     ],
     ['writes base64', "process.stdout.write(document.toString('base64'));", /not an attestation document/],
     ['writes another kind', 'process.stdout.write(\'{"a": 1}\'.padEnd(99));', /not an attestation document/],
-  ])('that %s is told of', async (_, body, message) => {
+  ])('that %s causes an error', async (_, body, message) => {
     const provider = await nsmProvider({ nsmHelper: helper(body) });
     await expect(provider.make(reportData)).rejects.toEqual(refusal('server-failed', message));
   });
 
-  it('that does not end is killed, even when it would rather not', async () => {
+  it('that hangs is killed, even if it ignores SIGTERM', async () => {
     const nsmHelper = helper(`process.on('SIGTERM', () => {});
       fs.writeFileSync(folder + '/asked.json', String(process.pid)); setInterval(() => {}, 1000);`);
     const provider = await nsmProvider({ nsmHelper }, 1500);
@@ -118,7 +118,7 @@ describe('the helper for /dev/nsm', () => {
     expect(() => process.kill(id, 0)).toThrow('ESRCH');
   });
 
-  it('must be named, a file, and one that may be run', async () => {
+  it('must be the path of an executable file', async () => {
     const plain = helper(recording);
     chmodSync(plain, 0o644);
     for (const nsmHelper of [null, '/nowhere/helper', temporaryFolder(), 'sh', ...(hasFileModes ? [plain] : [])])
@@ -127,7 +127,7 @@ describe('the helper for /dev/nsm', () => {
       );
   });
 
-  it('that is gone later is told of', async () => {
+  it('that is deleted after start-up causes an error', async () => {
     const nsmHelper = helper(recording);
     const provider = await nsmProvider({ nsmHelper });
     await removeFolder(dirname(nsmHelper));

@@ -16,7 +16,7 @@ const refusal = (code: string, message: RegExp = /./): unknown =>
 
 describe('a provider', () => {
   it.each(['auto', '', 'Simulated', 'toString', 'none'])(
-    'called %j is refused, and the known ones named',
+    'called %j is refused with a list of the known providers',
     async (name) => {
       await expect(openProvider(name, options)).rejects.toEqual(
         refusal('option-invalid', /one of tsm, tpm, nsm, simulated/),
@@ -24,13 +24,13 @@ describe('a provider', () => {
     },
   );
 
-  it('that cannot work here is refused, and no other one taken', async () => {
+  it('that cannot work on this machine is refused, with no fallback to another', async () => {
     for (const name of ['tsm', 'nsm'])
       await expect(openProvider(name, options)).rejects.toEqual(refusal('option-invalid'));
   });
 });
 
-it('asks the chip for so many reports at once, however many connect', async () => {
+it('limits the number of pending report requests to 64', async () => {
   let answer: () => void = () => undefined;
   const asked = new Promise<void>((resolve) => (answer = resolve));
   const simulated = simulatedProvider();
@@ -50,7 +50,7 @@ describe('the simulated provider', () => {
       { atMs: 0, binding: bindingFor(made.kind, data, nonce), policy },
     );
 
-  it('measures as in release 0.1.0, answers its question alone, and meets no policy that asks for hardware', async () => {
+  it('keeps the measurement of release 0.1.0, is bound to its report data, and fails a policy that requires hardware', async () => {
     const provider = await openProvider('simulated', options);
     expect(provider.name).toBe('simulated');
     const made = await provider.make(reportData, nonce);
@@ -61,7 +61,7 @@ describe('the simulated provider', () => {
     expect(() => judge(made, reportData, { measurement: [measurement] })).toThrow(refusal('simulated-not-allowed'));
   });
 
-  it('measures as it is told, in 32 bytes', async () => {
+  it('reports the configured measurement, which must have 32 bytes', async () => {
     const simulatedMeasurement = new Uint8Array(32).fill(1);
     const made = await (await openProvider('simulated', { ...options, simulatedMeasurement })).make(reportData);
     expect(judge(made, reportData, { allowSimulated: true }).facts).toMatchObject({ measurement: '01'.repeat(32) });
@@ -71,7 +71,7 @@ describe('the simulated provider', () => {
   });
 });
 
-describe('what evidence must answer', () => {
+describe('the binding of evidence', () => {
   const whole = 'fb'.repeat(64);
   const short = createHash('sha256').update(reportData).digest();
 
@@ -87,7 +87,7 @@ describe('what evidence must answer', () => {
     expect(bindingFor(kind, reportData, nonce)).toEqual(expected);
   });
 
-  it('is never less than the whole report data and nonce', () => {
+  it('requires exactly 64 bytes of report data and 32 bytes of nonce', () => {
     for (const length of [0, 32, 63, 65])
       expect(() => bindingFor('amd-snp', new Uint8Array(length), nonce)).toThrow('reportData must have 64 bytes');
     for (const length of [0, 31, 33])

@@ -39,7 +39,7 @@ async function extend(path: string, pcr: number): Promise<void> {
 }
 
 describe.skipIf(spawnSync('swtpm', ['--version']).status !== 0)('with swtpm', () => {
-  it('quotes what the registers hold, for each of many connections at once', async () => {
+  it('quotes the PCR values for each of several concurrent connections', async () => {
     const path = await startTpm();
     await extend(path, 9);
     const policy = { akPublicSha256: [await tpmKeyOf(path)], pcrs: { 9: [sha256Hex(Buffer.alloc(64))] } };
@@ -68,7 +68,7 @@ describe.skipIf(spawnSync('swtpm', ['--version']).status !== 0)('with swtpm', ()
   });
 });
 
-it('takes no file for a TPM, and writes nothing into it', async () => {
+it('refuses a regular file as a TPM, and does not write to it', async () => {
   const path = join(temporaryFolder(), 'file');
   await expect(tpmProvider(path)).rejects.toThrow(/There is no TPM at/);
   writeFileSync(path, 'kept');

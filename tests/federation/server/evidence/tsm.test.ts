@@ -101,7 +101,7 @@ describe.runIf(hasGenuineEvidence)('a genuine report of an SEV-SNP guest', () =>
     expect(() => judge(made, someReportData, '2026-06-01T00:00:00Z', policy)).toThrow(refusal('binding-mismatch'));
   });
 
-  it('that a VLEK signed goes with the VLEK, whatever else the host has', async () => {
+  it('that a VLEK signed verifies with the VLEK, even if the host also has a VCEK', async () => {
     const [asvk = new Uint8Array(), root = new Uint8Array()] = certificates('roots/amd-asvk-ark-milan.pem');
     const outblob = genuine('amd-sev-snp/aws-milan-v3-vlek.report.bin');
     const auxblob = certificateTable([
@@ -116,7 +116,7 @@ describe.runIf(hasGenuineEvidence)('a genuine report of an SEV-SNP guest', () =>
     expect(proved.facts).toMatchObject({ signingKey: 'vlek' });
   });
 
-  it('goes without certificates where the host gives none', async () => {
+  it('is sent without certificates if the host provides none', async () => {
     for (const auxblob of ['', new Uint8Array(4096)]) {
       const made = await makeWith(entriesOf({ ...milanFiles, auxblob }), boundTo);
       expect(made.collateral).toEqual([]);
@@ -124,7 +124,7 @@ describe.runIf(hasGenuineEvidence)('a genuine report of an SEV-SNP guest', () =>
     }
   });
 
-  it('goes with the operator’s list of revocations after the host’s', async () => {
+  it('is sent with the operator’s revocation list after the host’s', async () => {
     const list = join(temporaryFolder(), 'list.crl');
     writeFileSync(list, 'newer');
     const auxblob = certificateTable([...milanTable, [guids.crl, Buffer.from('older')]]);
@@ -134,7 +134,7 @@ describe.runIf(hasGenuineEvidence)('a genuine report of an SEV-SNP guest', () =>
 });
 
 describe.runIf(hasGenuineEvidence)('a genuine quote of a TDX guest', () => {
-  it('verifies with the bundle that the operator keeps, read anew for each', async () => {
+  it('verifies with the operator’s collateral bundle, which is read again for each quote', async () => {
     const [tsmFolder, beside] = [temporaryFolder(), temporaryFolder()];
     const bundle = join(beside, 'collateral.json');
     writeFileSync(bundle, '{"tcb_info": "of another machine"}');
@@ -156,8 +156,8 @@ describe.runIf(hasGenuineEvidence)('a genuine quote of a TDX guest', () => {
   });
 });
 
-describe.runIf(hasPosixShell)('an entry that somebody else writes to', () => {
-  it('is asked again until only this server wrote to it', async () => {
+describe.runIf(hasPosixShell)('a configfs entry that another program writes to', () => {
+  it('is retried until only this server has written to it', async () => {
     const tsmFolder = temporaryFolder();
     const seen: string[] = [];
     const entries = contestedEntries(quoteFiles, quoteFile(), [2, 3, 1]);
@@ -177,13 +177,13 @@ describe.runIf(hasPosixShell)('an entry that somebody else writes to', () => {
     expect(readdirSync(tsmFolder)).toEqual([]);
   });
 
-  it('is given up when that does not end', async () => {
+  it('causes an error if the conflict persists', async () => {
     const entries = contestedEntries(quoteFiles, quoteFile(), [2, 2, 2, 2, 2]);
     await expect(makeWith(entries, someReportData)).rejects.toEqual(refusal('server-failed', /Another program/));
   });
 });
 
-it('reports are asked for one after another, each in an entry of its own', async () => {
+it('requests reports one at a time, each in its own configfs entry', async () => {
   const plain = entriesOf(quoteFiles);
   const names = new Set<string>();
   let [open, most] = [0, 0];
@@ -205,7 +205,7 @@ it('reports are asked for one after another, each in an entry of its own', async
   expect([most, names.size]).toEqual([1, 5]);
 });
 
-describe('at the start', () => {
+describe('at start-up', () => {
   it.each([
     [
       'a kernel without a provider of reports refuses the entry',
@@ -218,7 +218,7 @@ describe('at the start', () => {
     );
   });
 
-  it('a folder that is not there, or is no configfs, is refused, and no other provider taken', async () => {
+  it('a folder that is missing or is not configfs is refused, with no fallback to another provider', async () => {
     const folder = temporaryFolder();
     const options = { collateralFiles: [], nsmHelper: null };
     await expect(openProvider('tsm', { ...options, tsmFolder: join(folder, 'none') })).rejects.toEqual(
@@ -231,7 +231,7 @@ describe('at the start', () => {
   });
 });
 
-describe('a report that cannot be had', () => {
+describe('a report request that fails', () => {
   const kernel = /The kernel did not return an attestation report/;
 
   it.each([
@@ -251,11 +251,11 @@ describe('a report that cannot be had', () => {
       },
       kernel,
     ],
-  ])('because of %s is told, and the entry removed', async (_, files, message) => {
+  ])('because of %s throws an error, and the entry is removed', async (_, files, message) => {
     await expect(makeWith(entriesOf(files), boundTo)).rejects.toEqual(refusal('server-failed', message));
   });
 
-  it('is told even when the entry cannot be removed', async () => {
+  it('throws the original error even if the entry cannot be removed', async () => {
     const tsmFolder = temporaryFolder();
     const stuck = (files: EntryFiles): ReportEntries => {
       const plain = entriesOf(files);
@@ -279,7 +279,7 @@ describe('a report that cannot be had', () => {
   });
 });
 
-describe('the operator’s files', () => {
+describe('the operator’s collateral files', () => {
   const open = async (collateralFiles: readonly string[]): Promise<unknown> =>
     await tsmProvider({ tsmFolder: temporaryFolder(), collateralFiles }, entriesOf({}));
 
@@ -288,14 +288,14 @@ describe('the operator’s files', () => {
     ['that are folders', (path: string) => mkdirSync(path), /cannot be read/],
     ['that are empty', (path: string) => writeFileSync(path, ''), /is empty/],
     ['that are too large', (path: string) => writeFileSync(path, Buffer.alloc(150_001)), /exceeds the limit of 150000/],
-  ])('%s are refused by name at the start', async (_, prepare, message) => {
+  ])('%s are refused at start-up, and the error names the file', async (_, prepare, message) => {
     const path = join(temporaryFolder(), 'of-the-maker');
     prepare(path);
     await expect(open([path])).rejects.toEqual(refusal('option-invalid', message));
     await expect(open([path])).rejects.toEqual(refusal('option-invalid', /of-the-maker/));
   });
 
-  it('are as many as a message of evidence has room for', async () => {
+  it('are limited to the 11 that fit into an evidence message', async () => {
     const path = join(temporaryFolder(), 'list');
     writeFileSync(path, 'x');
     await expect(open(Array.from({ length: 11 }, () => path))).resolves.toMatchObject({ name: 'tsm' });
@@ -303,7 +303,7 @@ describe('the operator’s files', () => {
   });
 });
 
-it('asks at the level of the guest, where it runs under a service module', async () => {
+it('requests the report at the guest’s privilege level when it runs under a service module', async () => {
   const privlevels: string[] = [];
   const files = { ...milanFiles, privlevel_floor: '2\n', privlevel: '' };
   const plain = entriesOf(files);
