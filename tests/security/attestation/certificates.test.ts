@@ -35,7 +35,7 @@ describe('DER', () => {
     expect(() => time(0x18, '20230230000000Z')).toThrow(Error);
   });
 
-  it('does not break on random bytes', () => {
+  it('parses random bytes or throws an ordinary error', () => {
     const outcomes = new Set<string>();
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (random) => {
@@ -59,7 +59,7 @@ describe('a certificate', () => {
     'google-confidential-space-root.crt',
   ];
 
-  it.each(names)('%s is read, and no shorter part of it', (name) => {
+  it.each(names)('%s is parsed, and every truncation of it is refused', (name) => {
     const [der = new Uint8Array()] = certificatesIn(name);
     const certificate = readCertificate(der);
     expect(certificate.isCa).toBe(true);
@@ -68,7 +68,7 @@ describe('a certificate', () => {
       expect(() => readCertificate(der.slice(0, length))).toThrow(Error);
   });
 
-  it('is valid within its dates, both included', () => {
+  it('is refused before and after its validity period', () => {
     const [der = new Uint8Array()] = certificatesIn('intel-sgx-root-ca.pem');
     const root = readCertificate(der);
     expect(() => verifyChain([root], [root], root.notBeforeMs - 1000)).toThrow(
@@ -79,7 +79,7 @@ describe('a certificate', () => {
     );
   });
 
-  it('leads to a root by its key, not by its name', () => {
+  it('chains to a root by its key, not by its name', () => {
     const root = makeCertificate('root', true);
     const [ask, ark] = [makeCertificate('issuer', true, root).certificate, root.certificate];
     const other = makeCertificate('other', true).certificate;

@@ -18,8 +18,8 @@ function codeOf(judge: () => unknown): string | null {
 }
 const old = (least: number, date: string, status = 'OutOfDate') => ({ least, date, status });
 
-describe('the evaluation that firmware is judged by', () => {
-  it('proves it where the policy names the oldest, since the server brings it along', () => {
+describe('the TCB evaluation data number', () => {
+  it('proves the firmware only if the policy sets a minimum, because the server supplies the collateral', () => {
     const verdict = (policy: Policy) =>
       judgeQuoteOf(policy, { at: '2026-12-01' }).checks.find(({ id }) => id === 'firmware')?.verdict;
     expect(verdict({})).toBe('not-checked');
@@ -30,7 +30,7 @@ describe('the evaluation that firmware is judged by', () => {
   });
 });
 
-describe('grace for old firmware', () => {
+describe('the grace period for outdated firmware', () => {
   const policy = { allowTcbStatus: ['UpToDate'], outOfDateGraceDays: 30 };
   const renewed = '2025-08-13';
   const platform = [upToDate(10, renewed), old(9, '2024-11-13')];
@@ -52,7 +52,7 @@ describe('grace for old firmware', () => {
   });
 
   it.each(['ConfigurationNeeded', 'SWHardeningNeeded', 'ConfigurationAndSWHardeningNeeded'])(
-    'forgives age alone, not %s beside it',
+    'excuses only being out of date, not an additional %s',
     (status) => {
       const oldEnclave = [upToDate(5), old(4, '2026-05-01')];
       const at = '2026-12-01';
@@ -66,7 +66,7 @@ describe('grace for old firmware', () => {
     },
   );
 
-  it('leaves what is wrong with the configuration of old firmware', () => {
+  it('does not excuse a configuration problem of outdated firmware', () => {
     const levels = [upToDate(10), old(9, '2026-05-01', 'OutOfDateConfigurationNeeded')];
     const judged = (allowTcbStatus: readonly string[]) => () =>
       judgeQuoteOf({ ...policy, allowTcbStatus }, { at: '2026-12-01', platform: levels });
@@ -81,14 +81,14 @@ describe('a guest that is older than the firmware of its host', () => {
   const judged = (allowTcbStatus: readonly string[], firmware = [13, 1, 9]) =>
     judgeQuoteOf({ allowTcbStatus }, { at: '2026-12-01', module }, guest(firmware));
 
-  it('has to be started again, or be allowed by name', () => {
+  it('needs a relaunch unless the policy allows its TCB status', () => {
     expect(() => judged(['UpToDate'])).toThrow(refusal('relaunch-needed'));
     expect(judged(['TDRelaunchAdvised']).facts['tcbStatus']).toBe('TDRelaunchAdvised');
     // A policy that takes firmware which is old still does.
     expect(judged(['OutOfDate']).facts['tcbStatus']).toBe('TDRelaunchAdvised');
   });
 
-  it('is as old as its host where that was not renewed, or not to the newest', () => {
+  it('is refused as out of date if the host’s firmware is not the newest either', () => {
     for (const firmware of [
       [4, 1, 9],
       [5, 1, 9],
@@ -98,7 +98,7 @@ describe('a guest that is older than the firmware of its host', () => {
   });
 });
 
-it('refuses a guest that another enclave serves, unless the policy names that one', () => {
+it('refuses a guest with a service TD unless the policy lists that TD', () => {
   const serviceTd = new Uint8Array(48).fill(0x38);
   const quote = makeQuote({ later: { firmware: [5, 0, 9], serviceTd } });
   const mrServiceTd = Buffer.from(serviceTd).toString('hex');

@@ -29,13 +29,13 @@ describe('a Nitro document', () => {
     expect(() => verifyNitro(document, { ...context, ...change })).toThrow(refusal(code));
   });
 
-  it('is refused of an enclave that can be debugged', () => {
+  it('is refused if the enclave is in debug mode', () => {
     expect(() => verifyNitro(makeNitroDocument({ image: 0 }), { ...context, binding: {} })).toThrow(
       refusal('debug-enabled'),
     );
   });
 
-  it('is refused with a bit changed, or cut short', () => {
+  it('is refused if a bit is flipped or it is truncated', () => {
     for (let index = 0; index < document.length; index += 41)
       for (const altered of [document.with(index, (document[index] ?? 0) ^ 1), document.slice(0, index)])
         expect(() => verifyNitro(altered, context)).toThrow(AttestationError);

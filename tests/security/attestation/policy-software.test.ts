@@ -44,7 +44,7 @@ describe('the software of a policy', () => {
     expect(isWithin(softwareOf(changed, more), softwareOf({}))).toBe(false);
   });
 
-  it('is said by release, and whether this computer has it', () => {
+  it('is described by release, with whether this computer runs the same one', () => {
     const releases = [true, false].map((isOwn, index) => ({
       version: `0.${index}.0`,
       digest: `${index}`.repeat(64),
@@ -67,7 +67,7 @@ describe('the software of a policy', () => {
     ['tpm', {}],
     ['debug', { akPublicSha256: undefined, allowDebug: true }],
     ['confidential', { akPublicSha256: undefined }],
-  ])('has the weakest server %s with %j', (kind, changed) => {
+  ])('reports %s as the weakest accepted server with %j', (kind, changed) => {
     expect(weakestServer(softwareOf(changed))).toBe(kind);
   });
 });

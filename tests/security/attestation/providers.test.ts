@@ -17,7 +17,7 @@ import { chip, chipId, makeReport, measurement } from '../../support/attestation
 const atMs = Date.parse('2026-12-01T00:00:00Z');
 const refusal = (code: string): unknown => expect.objectContaining({ code });
 
-describe('a report whose host masks the number of the chip', () => {
+describe('a report whose host masks the chip ID', () => {
   const judged = (policy: Policy) =>
     verifySnp(
       new Uint8Array(makeReport({ chipId: new Uint8Array(64) })),
@@ -25,7 +25,7 @@ describe('a report whose host masks the number of the chip', () => {
       { roots: [chip.root], atMs, binding: {}, policy },
     );
 
-  it('is of the chip that its certificate names', () => {
+  it('takes the chip ID from its certificate', () => {
     expect(judged({}).facts['chipId']).toBe(chipId.toString('hex'));
     expect(judged({ chipId: [chipId.toString('hex')] }).checks).toContainEqual({ id: 'machine', verdict: 'proved' });
     expect(() => judged({ chipId: ['08'.repeat(64)] })).toThrow(refusal('identity-pin-mismatch'));
@@ -88,35 +88,32 @@ describe('the virtual TPM of Azure', () => {
     );
   };
 
-  it('is vouched for by the paravisor alone, not by the guest above it', () => {
+  it('is accepted only with a report from the paravisor (VMPL 0), not from the guest', () => {
     expect(judged(0).class).toBe('hardware');
     for (const vmpl of [1, 2, 3]) expect(() => judged(vmpl)).toThrow(refusal('vmpl-not-allowed'));
   });
 
-  it.runIf(hasGenuineEvidence)(
-    'is read from the first form of its evidence too: lists of bytes, and a certificate in PEM',
-    () => {
-      const later = genuine('azure-vtpm/az-snp-vtpm-evidence-v1.json');
-      const read = readAzureEvidence(later);
-      const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(read.vcek ?? []).toString('base64')}\n-----END CERTIFICATE-----\n`;
-      const first = Buffer.from(
-        JSON.stringify({
-          quote: {
-            signature: [...read.quote.signature],
-            message: [...read.quote.message],
-            pcrs: read.quote.pcrs.map((register) => [...register]),
-          },
-          report: [...read.hclReport],
-          vcek: pem,
-        }),
-      );
-      expect(kindOfEvidence(first)).toBe('azure-vtpm');
-      expect(readAzureEvidence(first)).toEqual(read);
-    },
-  );
+  it.runIf(hasGenuineEvidence)('is also read in the first evidence format: byte arrays and a PEM certificate', () => {
+    const later = genuine('azure-vtpm/az-snp-vtpm-evidence-v1.json');
+    const read = readAzureEvidence(later);
+    const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(read.vcek ?? []).toString('base64')}\n-----END CERTIFICATE-----\n`;
+    const first = Buffer.from(
+      JSON.stringify({
+        quote: {
+          signature: [...read.quote.signature],
+          message: [...read.quote.message],
+          pcrs: read.quote.pcrs.map((register) => [...register]),
+        },
+        report: [...read.hclReport],
+        vcek: pem,
+      }),
+    );
+    expect(kindOfEvidence(first)).toBe('azure-vtpm');
+    expect(readAzureEvidence(first)).toEqual(read);
+  });
 });
 
-describe('a token of Google', () => {
+describe('a Google attestation token', () => {
   const key = generateKeyPairSync('rsa', { modulusLength: 2048 });
   const jwks = { keys: [{ ...key.publicKey.export({ format: 'jwk' }), kid: 'k' }] };
   const part = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url');
@@ -150,16 +147,19 @@ describe('a token of Google', () => {
     );
   };
 
-  it.each(['GCP_INTEL_TDX', 'GCP_AMD_SEV'])('is accepted of %s with an image that is supported', (hwmodel) => {
+  it.each(['GCP_INTEL_TDX', 'GCP_AMD_SEV'])('is accepted from %s with a supported image', (hwmodel) => {
     expect(judged({ hwmodel }).facts).toMatchObject({ hwmodel, supportAttributes: ['LATEST', 'STABLE', 'USABLE'] });
   });
 
-  it('is refused of hardware that encrypts no memory, and without secure boot', () => {
+  it('is refused without memory encryption or without secure boot', () => {
     expect(() => judged({ hwmodel: 'GCP_SHIELDED_VM' })).toThrow(refusal('memory-not-encrypted'));
     expect(() => judged({ secboot: false })).toThrow(refusal('workload-not-allowed'));
   });
 
-  it.each([[['USABLE']], [['EXPERIMENTAL']], [[]]])('is refused of an image that is %j', (attributes) => {
-    expect(() => judged({}, attributes)).toThrow(refusal('image-not-supported'));
-  });
+  it.each([[['USABLE']], [['EXPERIMENTAL']], [[]]])(
+    'is refused if the image’s support attributes are %j',
+    (attributes) => {
+      expect(() => judged({}, attributes)).toThrow(refusal('image-not-supported'));
+    },
+  );
 });

@@ -55,11 +55,11 @@ describe.each(accepted.filter(([name]) => casesNamed(name).length > 0))('%s', (n
     }
   };
 
-  it('is accepted as it is', () => {
+  it('is accepted unmodified', () => {
     expect(codeOf(main)).toBeNull();
   });
 
-  it('is refused with any bit of what is signed changed', () => {
+  it('is refused if any signed bit is flipped', () => {
     const passed: number[] = [];
     for (let index = from; index < Math.min(to, main.length); index += step)
       for (const bit of bits) {
@@ -70,14 +70,14 @@ describe.each(accepted.filter(([name]) => casesNamed(name).length > 0))('%s', (n
     expect(passed).toEqual([]);
   });
 
-  it('is refused at every length that is too short', () => {
+  it('is refused if it is truncated', () => {
     const passed: number[] = [];
     for (let length = 0; length < main.length; length += step)
       if (codeOf(main.slice(0, length)) === null) passed.push(length);
     expect(passed.filter((length) => length < neededBytes(one.kind, main))).toEqual([]);
   });
 
-  it('is refused before it was valid and after it has run out', () => {
+  it('is refused before and after its validity period', () => {
     const { validUntilMs } = verifyFiles(one, files);
     const at = (ms: number): string => new Date(ms).toISOString();
     expect(validUntilMs === null ? null : codeOf(main, at(validUntilMs - 1000))).toBeNull();
@@ -87,7 +87,7 @@ describe.each(accepted.filter(([name]) => casesNamed(name).length > 0))('%s', (n
 });
 
 describe('a verifier', () => {
-  it('says nothing of the evidence in its message', () => {
+  it('uses a full sentence as its error message', () => {
     const error = new VerificationError('signature-invalid');
     expect(error.message).toMatch(/^[A-Z].*\.$/);
   });

@@ -23,7 +23,7 @@ function installation(): string {
   return join(place.assets, 'attestation');
 }
 
-it('an installation that is whole knows its roots and accepts its test document', () => {
+it('an intact installation loads its roots of trust and accepts its test document', () => {
   installation();
   expect(readRootsOfTrust()).toBe(7);
   expect(verifyTestDocument()).toBe('2026-01-01');
@@ -32,7 +32,7 @@ it('an installation that is whole knows its roots and accepts its test document'
 it.each([
   ['aws-nitro-root-g1.pem', 'intel-sgx-root-ca.pem'],
   ['rekor.pub.pem', 'aws-nitro-root-g1.pem'],
-])('another key in the place of %s is no root of trust', (name, other) => {
+])('refuses a root of trust if %s was replaced by another key', (name, other) => {
   const folder = installation();
   writeFileSync(join(folder, name), readFileSync(join(folder, other)));
   expect(() => readRootsOfTrust()).toThrow(`${name} differs from the file that was shipped`);

@@ -20,14 +20,14 @@ describe('simulated evidence', () => {
     expect(kindOfEvidence(evidence)).toBe('simulated');
   });
 
-  it('meets no policy that does not name it, whatever else that allows', () => {
+  it('fails every policy that does not explicitly allow simulation', () => {
     for (const policy of [{}, { allowDebug: true, requireAmdCrl: false, allowMilan: true }])
       expect(() => verifyEvidenceFile('simulated', { evidence, collateral: [] }, context(policy))).toThrow(
         refusal('simulated-not-allowed'),
       );
   });
 
-  it('answers one question, and is refused when it is altered', () => {
+  it('is bound to its report data, and is refused if it is altered', () => {
     const policy = { allowSimulated: true };
     const other = { ...context(policy), binding: { reportData: randomBytes(64).toString('hex') } };
     expect(() => verifySimulated(evidence, other)).toThrow(refusal('binding-mismatch'));
@@ -37,7 +37,7 @@ describe('simulated evidence', () => {
     expect(() => verifySimulated(Buffer.from(text.slice(1)), context(policy))).toThrow(refusal('malformed-evidence'));
   });
 
-  it('lets no hospital connect whose policy asks for hardware', async () => {
+  it('is refused in the handshake by a hospital whose policy requires hardware', async () => {
     const server = () =>
       new ServerHandshake(
         options(device(), { makeEvidence: async (data) => await Promise.resolve(makeSimulated(measurement, data)) }),

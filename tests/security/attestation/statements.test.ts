@@ -7,7 +7,7 @@ import { verifyTcbInfo } from '../../../src-enclave/security/attestation/intel-d
 import { casesNamed, verifyCase } from './evidence-cases.ts';
 import { makeCertificate, pemOf, type Made } from '../../support/attestation/made-certificates.ts';
 
-it('is the signer that the root names, and no key of a platform', () => {
+it('accepts TCB info only from the root’s signing certificate, not from a platform’s key', () => {
   const root = makeCertificate('root', true);
   const signer = makeCertificate('signing', false, root);
   const platforms = makeCertificate('platforms', true, root);
@@ -36,7 +36,7 @@ it('is the signer that the root names, and no key of a platform', () => {
 });
 
 it.runIf(casesNamed('tdx-v4-up-to-date').length > 0)(
-  'is of a machine that was enrolled, where the policy lists machines',
+  'accepts only a listed machine if the policy lists machines',
   () => {
     const [one] = casesNamed('tdx-v4-up-to-date');
     if (one === undefined) throw new TypeError('no such case');

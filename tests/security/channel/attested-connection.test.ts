@@ -87,7 +87,7 @@ describe('an attested connection', () => {
     await expect(server.send(Buffer.from('three'))).rejects.toEqual(refusal(code));
   });
 
-  it('asks for fresh evidence, which must answer this session and this moment', async () => {
+  it('periodically requests fresh evidence, with new report data each time', async () => {
     const answered: Uint8Array[] = [];
     const asked: Uint8Array[] = [];
     const seen = new Promise<void>((resolve) => {
@@ -114,7 +114,7 @@ describe('an attested connection', () => {
     expect(asked[0]).toHaveLength(64);
   });
 
-  it('ends when fresh evidence is bad, with what is wrong with it', async () => {
+  it('closes with the verification error if re-attestation fails', async () => {
     const bad = new ChannelError('evidence-forged');
     const verify = async (): Promise<void> => await Promise.reject(bad);
     const { client } = await both(
@@ -124,7 +124,7 @@ describe('an attested connection', () => {
     await expect(client.receive()).rejects.toBe(bad);
   });
 
-  it('ends when fresh evidence does not come', async () => {
+  it('closes if fresh evidence does not arrive in time', async () => {
     const never = new Promise<Uint8Array>(() => {});
     const { client } = await both(
       { ...plain, reattest: { verify: async () => await Promise.resolve(), everyMs: 5, withinMs: 20 } },
@@ -133,7 +133,7 @@ describe('an attested connection', () => {
     await expect(client.receive()).rejects.toEqual(refusal('evidence-late'));
   });
 
-  it('takes its time over an answer, also when it is asked again meanwhile', async () => {
+  it('stays open during a slow verification, even if another check is requested meanwhile', async () => {
     let verified = 0;
     const verify = async (): Promise<void> => {
       if (verified === 0) await client.checkNow();
@@ -152,7 +152,7 @@ describe('an attested connection', () => {
     await expect.poll(() => verified).toBe(2);
   });
 
-  it('is left by a side that was never asked for evidence', async () => {
+  it('is closed by a side that cannot provide evidence but is asked for it', async () => {
     const { client, server } = await both({
       ...plain,
       reattest: { verify: async () => await Promise.resolve(), everyMs: 5, withinMs: 5000 },
@@ -162,8 +162,8 @@ describe('an attested connection', () => {
   });
 });
 
-describe('a connection under a pad book', () => {
-  it('uses bytes of the book for every message, and asks for room when it runs out of it', async () => {
+describe('a connection with one-time pads', () => {
+  it('consumes pad bytes for every message, and continues beyond the first granted window', async () => {
     const { a, b } = await padBooks(40_000);
     const { client, server } = await both({ ...plain, pad: a }, { ...plain, pad: b });
     const before = a.marks.left.send;
@@ -174,7 +174,7 @@ describe('a connection under a pad book', () => {
     expect(before - a.marks.left.send).toBeGreaterThanOrEqual(12 * 1032);
   });
 
-  it('goes on where one side was restored from a backup far behind the other', async () => {
+  it('continues if one side was restored from a much older backup', async () => {
     const { a, b, folders } = await padBooks(40_000);
     const backup = { send: 0, receive: 0 };
     const first = await both({ ...plain, pad: a }, { ...plain, pad: b });
@@ -209,7 +209,7 @@ describe('a connection under a pad book', () => {
     expect(a.marks.left.send).toBeLessThan(200_000 - 60 * 1032 + 1);
   });
 
-  it('stops when the book is empty, and does not go on without it', async () => {
+  it('refuses to send once the pad book is used up', async () => {
     const { a, b } = await padBooks(3000);
     const { client } = await both({ ...plain, pad: a }, { ...plain, pad: b });
     await client.send(randomBytes(2000));
@@ -217,14 +217,14 @@ describe('a connection under a pad book', () => {
     await expect(client.send(randomBytes(2000))).rejects.toEqual(refusal('pad-empty'));
   });
 
-  it('is refused with another book', async () => {
+  it('is refused if the two sides have different pad books', async () => {
     const [one, two] = [await padBooks(3000), await padBooks(3000)];
     await expect(both({ ...plain, pad: one.a }, { ...plain, pad: two.b })).rejects.toEqual(refusal('pad-other-book'));
   });
 });
 
-describe('a message that was held back', () => {
-  it('is missed even when nothing else is sent: both sides give a sign of life', async () => {
+describe('a message that is withheld in transit', () => {
+  it('is detected through heartbeats even if nothing else is sent', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());
     let isHeldBack = false;

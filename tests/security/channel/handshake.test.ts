@@ -24,7 +24,7 @@ const altering =
 const refusal = (code: string): unknown => expect.objectContaining({ code });
 
 describe('a handshake', () => {
-  it('gives both sides the same keys and the verified other side', async () => {
+  it('gives both sides the same keys and the peer’s verified identity', async () => {
     const [one, two] = [device(), device()];
     const sessions = await connect(new ClientHandshake(options(one)), new ServerHandshake(options(two)));
     expect(sessions.client.peer).toBe(Buffer.from(devicePublicBytes(two.publicKey)).toString('hex'));
@@ -35,7 +35,7 @@ describe('a handshake', () => {
     expect(sessions.client.reader.open(sessions.server.writer.seal(text))).toEqual(text);
   });
 
-  it('with a side that knows the first suite alone works in that one', async () => {
+  it('works in cipher suite 1 with a peer that supports only that suite', async () => {
     const earlier = () => new ServerHandshake(options(device()), 1);
     await expect(connect(client(), earlier())).rejects.toEqual(refusal('version-unsupported'));
     const { client: one, server: two } = await connect(client({}, 1), earlier());
@@ -44,7 +44,7 @@ describe('a handshake', () => {
     expect((await connected()).client.suite).toBe(2);
   });
 
-  it('is not talked down: a server that speaks both says so where nobody can change it', async () => {
+  it('refuses a downgrade, because the server’s supported suites are authenticated', async () => {
     await expect(connect(client({}, 1), server())).rejects.toEqual(refusal('version-talked-down'));
     const hidden: Tamper = altering('server', 0, (message) => flipped(message, 34));
     await expect(connect(client({}, 1), server(), hidden)).rejects.toEqual(refusal('evidence-forged'));
@@ -55,7 +55,7 @@ describe('a handshake', () => {
     expect(one.client.exporter).not.toEqual(two.client.exporter);
   });
 
-  it('with the same enrolment secret works; with another, or none on one side, it does not', async () => {
+  it('succeeds with the same enrolment secret, and fails if the secrets differ or one side has none', async () => {
     const enrolmentSecret = Buffer.alloc(32, 7);
     await expect(connect(client({ enrolmentSecret }), server({ enrolmentSecret }))).resolves.toBeDefined();
     for (const other of [null, Buffer.alloc(32, 8)])
@@ -161,7 +161,7 @@ describe('a handshake is refused', () => {
     await expect(one.receive(evidenceOfSecond ?? new Uint8Array())).rejects.toEqual(refusal('evidence-forged'));
   });
 
-  it('before anything of the hospital has left, when the server’s evidence is not accepted', async () => {
+  it('before the hospital creates its own evidence, if the server’s evidence is not accepted', async () => {
     const asked: string[] = [];
     const own = client({
       verifyPeer: async () => await Promise.reject(new Error('not accepted')),
@@ -175,14 +175,14 @@ describe('a handshake is refused', () => {
     await expect(own.receive(new Uint8Array(99))).rejects.toEqual(refusal('session-closed'));
   });
 
-  it('when it has ended', async () => {
+  it('if a message arrives after it has completed', async () => {
     const [one, two] = [client(), server()];
     await connect(one, two);
     for (const side of [one, two])
       await expect(side.receive(new Uint8Array([1]))).rejects.toEqual(refusal('message-unexpected'));
   });
 
-  it('whatever bytes come, with a typed error', async () => {
+  it('with a typed error for arbitrary bytes', async () => {
     await fc.assert(
       fc.asyncProperty(fc.uint8Array({ maxLength: 300 }), fc.nat(3), async (random, kind) => {
         const message = Uint8Array.from([kind + 1, 0, 1, ...random]);

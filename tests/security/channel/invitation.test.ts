@@ -27,7 +27,7 @@ const made = (change = {}): string => makeInvitation({ ...body, ...change }, sec
 const read = (text: string, key: string | null = null) => readInvitation(Buffer.from(text), key);
 
 describe('an invitation', () => {
-  it('is read as it was made, with the hash of its terms and a secret that the server can make again', () => {
+  it('round-trips, with the hash of its terms and an enrolment secret that the server can derive', () => {
     const { invitation, termsHash: hash, officeKey } = read(made());
     expect(invitation).toMatchObject(body);
     expect(hash).toBe(termsHash(terms));
@@ -53,14 +53,14 @@ describe('an invitation', () => {
     expect(() => read(text)).toThrow(refusal('invitation-invalid', message));
   });
 
-  it('of another office than the one named is refused', () => {
+  it('from an office other than the expected one is refused', () => {
     const other = createHash('sha256').update('other').digest('hex');
     expect(() => read(made(), other)).toThrow(refusal('invitation-invalid', /not signed with the study office key/));
   });
 });
 
 describe('terms', () => {
-  it('hash to the same whatever the order of their members, and to another when one changes', () => {
+  it('have a hash that ignores the order of keys, and changes with any value', () => {
     const turned: unknown = Object.fromEntries(Object.entries(terms).toReversed());
     expect(termsHash(readTerms(Buffer.from(JSON.stringify(turned))))).toBe(termsHash(terms));
     expect(termsHash({ ...terms, deadlineSeconds: 61 })).not.toBe(termsHash(terms));

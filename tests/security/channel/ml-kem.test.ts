@@ -20,7 +20,7 @@ it('agrees with OpenSSL in both directions', () => {
   expect(Buffer.from(mlKem.decapsulate(new Uint8Array(sent.ciphertext), own.secretKey))).toEqual(sent.sharedKey);
 });
 
-it('gives the accumulated answer of 100 keys (C2SP, CCTV, ML-KEM)', () => {
+it('matches the accumulated test vector of 100 keys (C2SP, CCTV, ML-KEM)', () => {
   // The random input is one long output of SHAKE128 of nothing.
   const random = createHash('shake128', { outputLength: 100 * (64 + 32 + 1088) }).digest();
   const all = createHash('shake128', { outputLength: 32 });

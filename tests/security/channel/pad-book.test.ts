@@ -64,7 +64,7 @@ describe('a pad book', () => {
     expect(readFileSync(join(b, 'pad.bin'))).toEqual(pad.fill(0, 0, 900));
   });
 
-  it('masks nothing with bytes that were used, when the marks beside it were lost', async () => {
+  it('refuses to hand out erased bytes again, even without its usage marks', async () => {
     const { a } = await made(1000);
     const book = await PadBook.open(a);
     await book.take('send', 0, 100);
@@ -83,7 +83,7 @@ describe('a pad book', () => {
     expect(pad.subarray(1_200_000, 1_200_032).some(Boolean)).toBe(true);
   });
 
-  it('is the same random bytes on both sides, for their owner alone', async () => {
+  it('has the same random bytes on both sides, readable only by the owner', async () => {
     const { a, b } = await made(1000);
     const [one, two] = [readFileSync(join(a, 'pad.bin')), readFileSync(join(b, 'pad.bin'))];
     expect(one.length).toBe(2000);
@@ -93,7 +93,7 @@ describe('a pad book', () => {
     expect((await inspectPadBook(b)).id).toBe((await inspectPadBook(a)).id);
   });
 
-  it('is not made over something, and is refused when it is cut short', async () => {
+  it('does not overwrite an existing book, and is refused if it is truncated', async () => {
     const folders = await made(1000);
     await expect(createPadBook(folders, 1000, created)).rejects.toEqual(refusal('run-exists'));
     truncateSync(join(folders.a, 'pad.bin'), 1999);
@@ -109,15 +109,15 @@ describe('a pad book', () => {
     await (await PadBook.open(a)).close();
   });
 
-  it('is gone when it is burned', async () => {
+  it('is deleted when it is burned', async () => {
     const { a } = await made(1000);
     await burnPadBook(a);
     expect(existsSync(a)).toBe(false);
   });
 });
 
-describe('records under a pad', () => {
-  it('carry payloads and leave zeros in the book', async () => {
+describe('records encrypted with a one-time pad', () => {
+  it('carry payloads, and the used pad bytes are zeroed', async () => {
     const folders = await made();
     const { writer, reader } = await openBoth(folders);
     for (const length of [0, 1, 500, 3000]) {
@@ -132,7 +132,7 @@ describe('records under a pad', () => {
     }
   });
 
-  it('that were lost leave nothing to read them with, in this connection and over a restart', async () => {
+  it('that were lost have their pad bytes erased, on the same connection or after a restart', async () => {
     const folders = await made();
     const { a, b, writer, reader } = await openBoth(folders);
     const padOf = (folder: string, at: number) => readFileSync(join(folder, 'pad.bin')).subarray(at, at + 100);
@@ -152,7 +152,7 @@ describe('records under a pad', () => {
     expect(isErased(folders.b, lostAt)).toBe(true);
   });
 
-  it('go on after a restart with bytes that were never used', async () => {
+  it('regain no used pad bytes through a restart', async () => {
     const folders = await made();
     const { a, writer } = await openBoth(folders);
     await writer.seal(randomBytes(100));
@@ -163,7 +163,7 @@ describe('records under a pad', () => {
     await again.close();
   });
 
-  it('that were altered inside the outer record are refused before any of it is given', async () => {
+  it('that were altered inside the outer record are refused, and the session closes', async () => {
     const { b, writer, outer } = await openBoth(await made());
     const inner = Uint8Array.from(outer.open(await writer.seal(Buffer.from('a secret'))));
     const base = randomBytes(32);
@@ -175,7 +175,7 @@ describe('records under a pad', () => {
     await expect(reader.open(forged)).rejects.toEqual(refusal('session-closed'));
   });
 
-  it('whose outer record is not genuine burn no pad', async () => {
+  it('whose outer record is forged consume no pad bytes', async () => {
     const { b, reader } = await openBoth(await made());
     const before = b.marks.left;
     await expect(reader.open(randomBytes(200))).rejects.toBeDefined();

@@ -136,7 +136,7 @@ class World {
 
 const interleavings = isSoak ? 200_000 : 2000;
 
-describe('the marks of a pad book', () => {
+describe('the usage marks of a pad book', () => {
   it(`never let a byte be used twice, in ${interleavings} interleavings of crashes, backups and clones`, async () => {
     let [reused, sent] = [0, 0];
     for (let seed = 1; seed <= interleavings; seed++) {
@@ -169,7 +169,7 @@ describe('the marks of a pad book', () => {
   };
   const refusal = (code: string): unknown => expect.objectContaining({ code });
 
-  it('refuse what was used before, what is above the room, and an empty book', async () => {
+  it('refuse used bytes, bytes beyond the granted window, and an exhausted book', async () => {
     const { one, two } = await connected();
     const at = await one.reserve(10);
     two.accept(at, 10);
@@ -179,7 +179,7 @@ describe('the marks of a pad book', () => {
     await expect(one.reserve(sizes.half)).rejects.toEqual(refusal('pad-empty'));
   });
 
-  it('cost little where a connection sends little, and make room for the largest message at any time', async () => {
+  it('waste few pad bytes on short connections, and always allow the largest message', async () => {
     const real = { half: 100_000_000, block: 1 << 16, window: 1 << 22 };
     const largest = 1 << 20;
     const disks: readonly [Disk, Disk] = [{ marks: null }, { marks: null }];
@@ -202,7 +202,7 @@ describe('the marks of a pad book', () => {
     }
   });
 
-  it('never go back on the disk while both directions move', async () => {
+  it('never decrease on disk while both directions advance', async () => {
     const written: Marks[] = [];
     const marks = await PadMarks.open(
       {
@@ -225,7 +225,7 @@ describe('the marks of a pad book', () => {
     }
   });
 
-  it('take no restart for a restored backup, however much room was left unused', async () => {
+  it('do not mistake a restart for a restored backup, however much of the window was unused', async () => {
     const disks = [{ marks: null }, { marks: null }] as [Disk, Disk];
     for (let restart = 0; restart < 3; restart++) {
       const [first, second] = [await opened(disks[0]), await opened(disks[1])];
@@ -236,7 +236,7 @@ describe('the marks of a pad book', () => {
     }
   });
 
-  it('tell that a folder was restored from a backup', async () => {
+  it('detect that a folder was restored from a backup', async () => {
     const [disk, other] = [{ marks: null }, { marks: null }] as [Disk, Disk];
     const first = await opened(disk);
     const second = await opened(other);

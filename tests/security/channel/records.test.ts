@@ -61,7 +61,7 @@ describe('records', () => {
     }
   });
 
-  it('cut to any length are refused', () => {
+  it('truncated to any length are refused', () => {
     const record = new RecordWriter('client', base).seal(randomBytes(100));
     for (let length = 0; length < record.length; length++)
       expect(() => new RecordReader('server', base).open(record.slice(0, length))).toThrow(ChannelError);
@@ -91,7 +91,7 @@ describe('records', () => {
 });
 
 describe('padding', () => {
-  it('adds at most an eighth below a mebibyte and 64 KiB above, never less than nothing', () => {
+  it('adds at most an eighth below 1 MiB and at most 64 KiB above, and never shortens a record', () => {
     const { failed } = fc.check(
       fc.property(fc.integer({ min: 64, max: 1 << 25 }), (length) => {
         const padded = paddedLength(length);
@@ -103,7 +103,7 @@ describe('padding', () => {
     expect(failed).toBe(false);
   });
 
-  it('costs a 4 MB adapter less than three in a hundred, whole or in pieces', () => {
+  it('adds less than 3 per cent to a 4 MB adapter, whole or in chunks', () => {
     const bytes = 4_000_000;
     const wire = (payload: number): number => paddedLength(payload + 4) - 4 + recordOverheadBytes;
     const pieces = Math.floor(bytes / chunkPayloadBytes);

@@ -9,7 +9,7 @@ import { sealedPieceBytes } from '../../../src-enclave/security/channel/sealed-p
 import { issuedBook, owner, serverSide } from '../../support/issued-pads.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-describe('a sealed side', () => {
+describe('the server’s encrypted side of a pad book', () => {
   // The halves meet within a piece, and the last piece is short.
   const halfBytes = 600_001;
   const pieceWithTag = sealedPieceBytes + 16;
@@ -60,10 +60,10 @@ describe('a sealed side', () => {
   });
 });
 
-describe('a hospital’s shelf', () => {
+describe('a hospital’s folder of pad books', () => {
   const halfBytes = 1_200_000;
 
-  it('supplies its own books from the oldest, and leaves out a remainder that cannot hold a message', async () => {
+  it('supplies its own books, oldest first, and skips a remainder that is too small for a message', async () => {
     const shelf = temporaryFolder();
     await issuedBook(halfBytes, shelf, { ...owner, hospital: 'elm' });
     const books = [await issuedBook(halfBytes, shelf), await issuedBook(halfBytes, shelf)];
@@ -79,7 +79,7 @@ describe('a hospital’s shelf', () => {
     expect(last.book.id).toBe(books[1]?.id);
   });
 
-  it('reports a truncated book only if there is no whole one', async () => {
+  it('reports a truncated book only if there is no intact one', async () => {
     const shelf = temporaryFolder();
     truncateSync(join((await issuedBook(1000, shelf)).folder, 'pad.bin'), 10);
     await expect(booksIn(shelf, owner)).rejects.toThrow(/damaged or incomplete/);
@@ -97,7 +97,7 @@ describe('a hospital’s shelf', () => {
     await expect(booksIn(shelf, owner)).rejects.toThrow('two copies');
   });
 
-  it('takes a book of cloister pad create, which has no key', async () => {
+  it('accepts a book from "cloister pad create", which has no server key', async () => {
     const sides = { a: join(temporaryFolder(), 'a'), b: join(temporaryFolder(), 'b') };
     await createPadBook(sides, halfBytes, new Date());
     const book = await openNextBook(sides.a, owner, true);
@@ -105,7 +105,7 @@ describe('a hospital’s shelf', () => {
     expect(book.serverKey).toBeUndefined();
   });
 
-  it('loses the key with the pads when a book is burned', async () => {
+  it('deletes a book’s whole folder when the book is burned', async () => {
     const { folder } = await issuedBook(1000);
     await burnPadBook(folder);
     expect(existsSync(folder)).toBe(false);

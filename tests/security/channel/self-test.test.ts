@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { failedPrimitives, knownAnswers } from '../../../src-enclave/security/channel/self-test.ts';
 
-it('every primitive gives its published answer here', () => {
+it('every primitive passes its known-answer test', () => {
   expect(knownAnswers.map(({ name }) => name)).toEqual([
     'SHA-384',
     'HKDF',
@@ -14,7 +14,7 @@ it('every primitive gives its published answer here', () => {
   expect(failedPrimitives()).toEqual([]);
 });
 
-it('one that gives another answer, or breaks, is named', () => {
+it('names each primitive that gives a wrong result or throws', () => {
   const [first, second] = knownAnswers;
   if (first === undefined || second === undefined) throw new TypeError('there are no answers');
   const broken = {

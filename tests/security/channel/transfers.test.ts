@@ -70,7 +70,7 @@ describe('a transfer', () => {
     one.close();
   });
 
-  it('that was cut off goes on with the chunk that is missing', async () => {
+  it('that was interrupted resumes with the missing chunk', async () => {
     const content = randomBytes(6 * chunkBytes);
     const partials = new PartialTransfers();
     let chunks = 0;
@@ -89,7 +89,7 @@ describe('a transfer', () => {
     again.one.close();
   });
 
-  it('that was cut off before its acknowledgement is not sent again', async () => {
+  it('that was interrupted before its acknowledgement is not sent again', async () => {
     const content = randomBytes(2 * chunkBytes);
     const partials = new PartialTransfers();
     const cut = ends(optionsOf(), optionsOf({ partials }), (message, from) =>
@@ -101,7 +101,7 @@ describe('a transfer', () => {
     await expect(sending).rejects.toEqual(refusal('session-closed'));
   });
 
-  it('of other content than its name says is dropped', async () => {
+  it('whose content does not match its identifier is refused', async () => {
     const { one, two } = ends(optionsOf({ key: randomBytes(32) }), optionsOf());
     const sending = one.send(randomBytes(chunkBytes));
     sending.catch(() => undefined);
@@ -116,7 +116,7 @@ describe('a transfer', () => {
     one.close();
   });
 
-  it('may be larger than what its sender takes', async () => {
+  it('may exceed the sender’s own limit for incoming transfers', async () => {
     const { one, two } = ends(optionsOf(), optionsOf({ largestBytes: 100_000 }));
     const content = randomBytes(200_000);
     const [arrived] = await Promise.all([one.receive(), two.send(content)]);
@@ -124,7 +124,7 @@ describe('a transfer', () => {
     one.close();
   });
 
-  it('that stands still ends the connection and gives its slot back', async () => {
+  it('that stalls closes the connection and releases its slot', async () => {
     const incoming = new Slots(1);
     const { one, two } = ends(optionsOf(), optionsOf({ incoming, stallMs: 20 }), (message, from) =>
       from === 'one' && message[0] === 4 ? null : message,
@@ -135,7 +135,7 @@ describe('a transfer', () => {
     one.close();
   });
 
-  it('is asked for once the one before was received, so that nobody fills the memory of who is slow', async () => {
+  it('is requested only after the previous one was consumed, so that a slow receiver’s memory is bounded', async () => {
     let wanted = 0;
     const { one, two } = ends(optionsOf(), optionsOf({ isBounded: true }), (message, from) => {
       if (from === 'two' && message[0] === 3) wanted++;
@@ -150,7 +150,7 @@ describe('a transfer', () => {
     one.close();
   });
 
-  it('ends the connection when nobody receives thousands of small ones', async () => {
+  it('closes the connection if thousands of small transfers pile up unread', async () => {
     const { one, two } = ends(optionsOf(), optionsOf({ isBounded: true }));
     const flood = async (): Promise<void> => {
       for (let index = 0; index < 5000; index++) await one.send(new Uint8Array(1));
@@ -162,7 +162,7 @@ describe('a transfer', () => {
     await expect(received()).rejects.toEqual(refusal('message-too-large'));
   });
 
-  it('waits its turn: only so many are in memory at once', async () => {
+  it('waits for a free slot, which limits how many are in memory at once', async () => {
     const incoming = new Slots(2);
     let [now, most] = [0, 0];
     const pairs = Array.from({ length: 8 }, () =>
@@ -179,7 +179,7 @@ describe('a transfer', () => {
     for (const { one } of pairs) one.close();
   });
 
-  it('and notes beside it do not disturb each other', async () => {
+  it('and concurrent notes do not interfere with each other', async () => {
     const notes: string[] = [];
     const { one, two } = ends(optionsOf(), optionsOf({ onNote: (bytes) => notes.push(Buffer.from(bytes).toString()) }));
     const content = randomBytes(2 * chunkBytes);
@@ -190,7 +190,7 @@ describe('a transfer', () => {
   });
 });
 
-describe('whatever arrives', () => {
+describe('arbitrary incoming messages', () => {
   /** All of them in `npm run soak`. */
   const runs = isSoak ? 1_000_000 : 5000;
   const count = fc.nat(8).map((value) => Buffer.from([0, 0, 0, value]));
@@ -200,7 +200,7 @@ describe('whatever arrives', () => {
     .map(([kind, number, rest]) => Buffer.concat([Buffer.from([kind]), number, rest]));
   const message = fc.oneof(built, fc.uint8Array({ maxLength: 80 }));
 
-  it('ends in a typed refusal or is taken, never in anything else', async () => {
+  it('are accepted or refused with a typed error', async () => {
     let typed = 0;
     await fc.assert(
       fc.asyncProperty(fc.array(message, { minLength: 1, maxLength: 6 }), async (messages) => {

@@ -5,7 +5,7 @@ import { memoryTransport } from '../../../src-enclave/security/channel/transport
 const frame = (...bytes: readonly number[]): Uint8Array => Uint8Array.from(bytes);
 
 describe('memoryTransport', () => {
-  it('keeps the order of frames, each way by itself, and counts them', async () => {
+  it('keeps the order of frames in each direction, and counts them', async () => {
     const { client, server } = memoryTransport();
     for (let index = 0; index < 5; index++) await client.send(frame(index, index));
     await server.send(frame(9));
@@ -49,7 +49,7 @@ describe('memoryTransport', () => {
     ]);
   });
 
-  it('wakes who waits when it is closed, after the frames that were sent', async () => {
+  it('rejects pending calls when it is closed, but still delivers the frames already sent', async () => {
     const { client, server } = memoryTransport(1);
     await client.send(frame(1));
     const [blocked, waiting] = [client.send(frame(2)), client.receive()];

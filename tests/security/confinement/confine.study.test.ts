@@ -30,7 +30,7 @@ async function tried(kernel = '', rule = ''): Promise<Readonly<Record<string, un
 const saidOf = async (found: unknown) => await checkConfinement(async () => confinementSchema.parse(found));
 
 describe.runIf(hasLibc)('a process that confines itself', () => {
-  it('is refused a socket and a file outside, on all its threads', async () => {
+  it('cannot open a socket or a file outside its folders, on any thread', async () => {
     const { found, held, ...threads } = await tried('', 'required');
     // On 9p, a rule lasts only while its path is held open.
     expect(held).toContainEqual(expect.stringMatching(/places\/own$/));
@@ -39,18 +39,18 @@ describe.runIf(hasLibc)('a process that confines itself', () => {
     expect(() => expectConfined(confinementSchema.parse(found))).not.toThrow();
   });
 
-  it('has both with confinement off, and says so', async () => {
+  it('keeps network and file access if confinement is off, and reports it', async () => {
     const { found, here, inWorker } = await tried('', 'off');
     expect({ here, inWorker }).toEqual({ here: allWork, inWorker: allWork });
     expect(found).toEqual({ isNetworkClosed: false, areFilesClosed: false, obstacle: 'off', isRequired: false });
     expect(await saidOf(found)).toMatchObject({ state: 'caution', found: expect.stringContaining('turned off') });
   });
 
-  it.each(['2', '7'])('reaches the threads that are there already with Landlock %s', async (version) => {
+  it.each(['2', '7'])('also confines existing threads with Landlock %s', async (version) => {
     expect(await tried(version)).toMatchObject({ here: allRefused, inWorker: allRefused });
   });
 
-  it('still gives up the network on a kernel without Landlock', async () => {
+  it('still blocks the network on a kernel without Landlock', async () => {
     const { found, here } = await tried('landlock_create_ruleset');
     expect(here).toEqual({ ...allWork, socket: 'EACCES' });
     expect(await saidOf(found)).toMatchObject({ state: 'caution', found: expect.stringContaining('no Landlock') });
@@ -61,7 +61,7 @@ describe.runIf(hasLibc)('a process that confines itself', () => {
     expect(await tried('landlock_add_rule')).toEqual({ found: 'not-confined' });
   });
 
-  it('trains nothing on a kernel without the means, where an administrator asks for them', async () => {
+  it('refuses to train if confinement is required but the kernel does not support it', async () => {
     const { found, here } = await tried('seccomp', 'required');
     expect(here).toEqual(allWork);
     expect(await saidOf(found)).toMatchObject({ state: 'failed', fix: expect.stringContaining('Linux 5.19') });

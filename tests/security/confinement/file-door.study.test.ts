@@ -44,8 +44,8 @@ async function enclaveIn(
   return supervisor;
 }
 
-describe.runIf(hasLibc)('the door to a person’s files', () => {
-  it('hands over what was chosen, also after the next start, and nothing else', async () => {
+describe.runIf(hasLibc)('the enclave’s access to the user’s files', () => {
+  it('covers only the files that the user chose, also after a restart', async () => {
     const [home, outside] = [temporaryFolder(), temporaryFolder()];
     const [table, letters, other] = [join(outside, 'täble.csv'), join(outside, 'letters'), join(outside, 'other.csv')];
     writeFileSync(table, 'text,label\nFever since Monday.,yes\nNo complaints.,no\n');
@@ -67,7 +67,7 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
     await expect(client.trials.look({ path: other, reading })).rejects.toThrow('Choose other.csv again');
   });
 
-  it('lets a withdrawal clear the runs of the command line, wherever they lie', async () => {
+  it('lets a withdrawal clear command-line runs in any folder', async () => {
     const [home, outside] = [temporaryFolder(), temporaryFolder()];
     writeSmallData(outside, { train: 96, validation: 8, test: 8 });
     const steward = await openStewardData(home);
@@ -99,7 +99,7 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
     expect((await client.withdrawals.list())[0]?.certificate.fromNowOn.runsStopping).toEqual(['join']);
   });
 
-  it('moves what is saved into the chosen folder, never over what is there', async () => {
+  it('moves exported files into the chosen folder without overwriting', async () => {
     const [home, folder] = [temporaryFolder(), temporaryFolder()];
     const { client } = await enclaveIn(home);
     await client.audit.settingChanged({ setting: 'theme', before: 'light', after: 'dark' });

@@ -31,7 +31,7 @@ describe('appending', () => {
     }
   });
 
-  it('goes on where it ended, and adds nothing by being opened', async () => {
+  it('continues the chain after reopening, and adds no entry just by being opened', async () => {
     const folder = temporaryFolder();
     for (let session = 1; session <= 5; session++) {
       const chain = await openSmall(folder);
@@ -45,7 +45,7 @@ describe('appending', () => {
     expect(verdict).toMatchObject({ kind: 'intact', entries: 2 + 3 + 3, lastSigned: { index: 7 } });
   });
 
-  it('holds no text: what is no id, count or hash is refused without being quoted', async () => {
+  it('refuses anything but ids, counts and hashes, without quoting the value in the error', async () => {
     const chain = await openSmall(temporaryFolder());
     const secret = 'Mrs Miller has a fever';
     for (const change of [
@@ -71,7 +71,7 @@ describe('appending', () => {
     await expect(chain.append(event())).rejects.toThrow(TypeError);
   });
 
-  it('refuses a time that no record can have, and goes on', async () => {
+  it('refuses an invalid timestamp, and remains usable', async () => {
     const folder = temporaryFolder();
     let ms = startMs;
     const chain = await openSmall(folder, { nowMs: () => ms });
@@ -85,7 +85,7 @@ describe('appending', () => {
     expect(await numbersIn(folder)).toEqual([2]);
   });
 
-  it('gives a head of all that was acknowledged, signed, without writing', async () => {
+  it('returns a signed head that covers all acknowledged entries, without writing', async () => {
     const folder = temporaryFolder();
     const chain = await openSmall(folder);
     const { index, hash } = await chain.append(event());
@@ -97,7 +97,7 @@ describe('appending', () => {
     await chain.close();
   });
 
-  it.runIf(hasFileModes)('keeps its key and its files for this person alone', async () => {
+  it.runIf(hasFileModes)('makes its key and files accessible only to the owner', async () => {
     const folder = join(temporaryFolder(), 'ledger');
     await writeChain(folder, 3);
     const key = join(folder, 'device-key.pem');
@@ -110,8 +110,8 @@ describe('appending', () => {
   });
 });
 
-describe('a log that is broken', () => {
-  it('in its newest segment is not written on', async () => {
+describe('a log is not written to', () => {
+  it('if its newest segment is corrupt', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 2);
     const path = segmentPath(folder, 1);
@@ -125,7 +125,7 @@ describe('a log that is broken', () => {
     await writeChain(folder, 1);
   });
 
-  it('is not written on without the key it was begun with', async () => {
+  it('without its original key', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 2);
     const other = temporaryFolder();
@@ -140,7 +140,7 @@ describe('a log that is broken', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact' });
   });
 
-  it('or of a newer version is left alone', async () => {
+  it('if a newer version wrote it', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 2);
     const path = segmentPath(folder, 1);
@@ -160,8 +160,8 @@ describe('a log that is broken', () => {
   });
 });
 
-describe('two at a time', () => {
-  it('cannot write: the second is told so, and the first goes on', async () => {
+describe('concurrent access', () => {
+  it('refuses a second writer, and the first continues', async () => {
     const folder = temporaryFolder();
     const chain = await openSmall(folder);
     await expect(openSmall(folder)).rejects.toMatchObject({ code: 'data-folder-in-use' });
@@ -170,7 +170,7 @@ describe('two at a time', () => {
     await writeChain(folder, 1);
   });
 
-  it('may read while one writes', async () => {
+  it('allows reading during writes', async () => {
     const folder = temporaryFolder();
     const chain = await openSmall(folder);
     const writing = Promise.all(Array.from({ length: 300 }, (_, number) => chain.append(event(number + 1))));

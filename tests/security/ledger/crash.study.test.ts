@@ -18,7 +18,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { event, linesOf, numbersIn, openSmall, readFiles, writeChain, writeFiles } from './support/chains.ts';
 
 describe('a log cut short by a crash', () => {
-  it('at any byte: what was whole stands, the torn line is cut, and an entry says so', async () => {
+  it('at any byte keeps its complete records, drops the torn line, and records that in an entry', async () => {
     const source = temporaryFolder();
     await writeChain(source, 4, { segmentBytes: 32_768 });
     const files = readFiles(source);
@@ -47,7 +47,7 @@ describe('a log cut short by a crash', () => {
     }
   });
 
-  it('and once more while the torn line is being replaced', async () => {
+  it('recovers from a second crash while the torn line is being replaced', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 3);
     const path = segmentPath(folder, 1);
@@ -68,7 +68,7 @@ describe('a log cut short by a crash', () => {
     }
   });
 
-  it('with the zeros of a file that was longer than what was written', async () => {
+  it('recovers from trailing zeros in the file', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 2);
     truncateSync(segmentPath(folder, 1), statSync(segmentPath(folder, 1)).size + 500);
@@ -77,7 +77,7 @@ describe('a log cut short by a crash', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact', unfinishedBytes: 0 });
   });
 
-  it('between a new segment and its first record', async () => {
+  it('recovers from a new segment without a complete first record', async () => {
     for (const left of ['', '{"at":"2026-11-2']) {
       const folder = temporaryFolder();
       await writeChain(folder, 12);
@@ -90,7 +90,7 @@ describe('a log cut short by a crash', () => {
     }
   });
 
-  it('is said by an entry when heads are missing at its end', async () => {
+  it('gets an "unclosed" entry if its final signed head is missing', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 2);
     const path = segmentPath(folder, 1);
@@ -154,7 +154,7 @@ function forgetfulDisk(random: Random): ForgetfulDisk {
   };
 }
 
-it('after a power cut everything that was acknowledged is there', async () => {
+it('keeps every acknowledged entry after a power cut', async () => {
   const random = createRandom(7, 'power');
   for (let trial = 0; trial < (isSoak ? 100 : 6); trial++) {
     const folder = temporaryFolder();

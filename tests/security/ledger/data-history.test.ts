@@ -62,7 +62,7 @@ it.each([
   await expect(check()).rejects.toMatchObject({ code: 'run-invalid' });
 });
 
-it('follows a log that was started anew', async () => {
+it('returns an empty history after the log was deleted', async () => {
   const { folder, history } = await longLog();
   await history();
   rmSync(folder, { recursive: true });

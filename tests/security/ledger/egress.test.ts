@@ -7,8 +7,8 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 const sent = (adapters: number) => ({ ...noBytes, handshake: 300, adapters });
 const none = { enclave: noBytes, relay: noBytes, received: 0 };
 
-describe('what left', () => {
-  it('is written as it grows, and adds up to the last count of each process', async () => {
+describe('outgoing traffic', () => {
+  it('is logged incrementally, and adds up to the last count of each process', async () => {
     const folder = temporaryFolder();
     expect(await egressOf(folder)).toEqual([]);
     const log = openAuditLog(folder, () => Date.parse('2026-12-01T12:00:00Z'));
@@ -29,7 +29,7 @@ describe('what left', () => {
     ]);
   });
 
-  it('is told with the next entry where one could not be written', async () => {
+  it('is included in the next entry if an entry could not be written', async () => {
     const folder = temporaryFolder();
     const log = openAuditLog(folder, () => Date.parse('2026-12-01T12:00:00Z'));
     let isFull = true;
@@ -45,7 +45,7 @@ describe('what left', () => {
     expect(await egressOf(folder)).toMatchObject([{ sent: sent(1500) }]);
   });
 
-  it('is a mismatch when the relay carried a byte more than the enclave sealed', () => {
+  it('is logged as a mismatch if the relay sent one byte more than the enclave encrypted', () => {
     const event = egressEvent('pilot', { enclave: sent(1000), relay: sent(1001), received: 700 }, none);
     expect(event).toMatchObject({
       action: 'egress.mismatched',

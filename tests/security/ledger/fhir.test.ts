@@ -57,7 +57,7 @@ function entry(content: AuditEntry['event'], index = 7): AuditEntry {
 }
 
 describe('an entry as FHIR R5 AuditEvent', () => {
-  it('has the shape of the specification, whatever was done by whom and how it ended', () => {
+  it('matches the schema for every action, role and outcome', () => {
     for (const action of auditActions)
       for (const role of auditRoles)
         for (const outcome of auditOutcomes) {
@@ -68,7 +68,7 @@ describe('an entry as FHIR R5 AuditEvent', () => {
         }
   });
 
-  it('of every record that a chain writes itself, too', async () => {
+  it('matches the schema for the chain’s internal records', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 20);
     const own: AuditEntry[] = [
@@ -81,17 +81,17 @@ describe('an entry as FHIR R5 AuditEvent', () => {
     for (const one of own) expect(() => auditEvent.parse(toFhir(one, chain)), one.event.kind).not.toThrow();
   });
 
-  it('without an object or any detail', () => {
+  it('is valid without an object or any detail', () => {
     const content = { kind: 'event', action: 'gate.closed', role: 'it', outcome: 'done' } as const;
     expect(auditEvent.parse(toFhir(entry(content), chain)).entity).toHaveLength(1);
   });
 
-  it('that a newer version knows, keeps its name', () => {
+  it('keeps the name of an action that only a newer version knows', () => {
     const content = { kind: 'event', action: 'sun.eclipsed', role: 'it', outcome: 'done' } as const;
     expect(auditEvent.parse(toFhir(entry(content), chain)).code.coding?.[0]?.code).toBe('sun.eclipsed');
   });
 
-  it('says all of an event', () => {
+  it('contains every field of an event', () => {
     expect(toFhir(entry({ kind: 'event', ...event(3), ids: { person: 'p-17' } }), chain)).toEqual({
       resourceType: 'AuditEvent',
       id: 'abababababababab-7',

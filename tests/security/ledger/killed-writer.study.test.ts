@@ -40,7 +40,7 @@ async function killedAfter(
   return acknowledged;
 }
 
-it('keeps every acknowledged entry, whole', async () => {
+it('a writer that is killed keeps every acknowledged entry intact', async () => {
   const folder = temporaryFolder();
   const random = createRandom(4, 'kills');
   const acknowledged: number[] = [];
@@ -71,7 +71,7 @@ it('keeps every acknowledged entry, whole', async () => {
   expect(told).toContain('unclosed');
 });
 
-it('and has the folder to itself while it lives, and not a moment longer', async () => {
+it('a writer locks the folder while it runs, and the lock is released when it is killed', async () => {
   const folder = temporaryFolder();
   const child = spawn(process.execPath, [writer, folder], { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(child.stdout, 'data');

@@ -26,7 +26,7 @@ async function said(folder: string): Promise<string[]> {
   ];
 }
 
-describe('a segment of', () => {
+describe('a malformed segment', () => {
   it.each([
     ['deep JSON', `${'['.repeat(8000)}\n`],
     ['deep JSON in a record', `{"at":"","event":${'{"a":'.repeat(3000)}1${'}'.repeat(3000)}}\n`],
@@ -36,7 +36,7 @@ describe('a segment of', () => {
     ['bytes that are no UTF-8', Buffer.from([0xff, 0xfe, 10, 0xc3, 10])],
     ['another kind of JSON', '{"hash":1,"index":"one"}\n[]\nnull\n'],
     ['JSON with a prototype', '{"__proto__":{"index":1},"constructor":{}}\n'],
-  ])('%s is broken', async (_name, content) => {
+  ])('with %s is reported as invalid', async (_name, content) => {
     const folder = temporaryFolder();
     writeFileSync(segmentPath(folder, 1), content);
     expect(await said(folder)).toEqual([
@@ -46,26 +46,26 @@ describe('a segment of', () => {
     ]);
   });
 
-  it('more bytes than any segment has is not read', async () => {
+  it('that exceeds the maximum size is refused', async () => {
     const folder = temporaryFolder();
     writeFileSync(segmentPath(folder, 1), '');
     truncateSync(segmentPath(folder, 1), maxSegmentBytes + 1);
     expect(await said(folder)).toEqual(['broken', 'run-invalid', 'run-invalid']);
   });
 
-  it('a path that is a file is no log', async () => {
+  it('is reported as a missing log if the log’s path is a file', async () => {
     const path = join(temporaryFolder(), 'file');
     writeFileSync(path, 'hello');
     expect(await said(path)).toEqual(['run-missing', 'run-missing', 'option-invalid']);
   });
 
-  it('that is a folder is said', async () => {
+  it('that is a folder causes an error', async () => {
     const folder = temporaryFolder();
     mkdirSync(segmentPath(folder, 1));
     await expect(verifyChain(folder)).rejects.toThrow(/EISDIR|directory/);
   });
 
-  it('random bytes, and of good ones with random bytes among them, never breaks the reader', async () => {
+  it('with random bytes among valid records is reported as broken, and does not crash the reader', async () => {
     const random = createRandom(5, 'garbage');
     const source = temporaryFolder();
     await writeChain(source, 8);
@@ -88,7 +88,7 @@ describe('a segment of', () => {
 });
 
 describe('one line', () => {
-  it('of anything is a record or none', () => {
+  it('of random bytes decodes to null', () => {
     const random = createRandom(6, 'lines');
     for (let trial = 0; trial < 2000; trial++) {
       const line = Buffer.from(Array.from({ length: random.integer(60) }, () => random.integer(256)));
@@ -96,7 +96,7 @@ describe('one line', () => {
     }
   });
 
-  it('that is a whole record is no beginning of one when more follows it', () => {
+  it('is not considered unfinished if more bytes follow a complete record', () => {
     const { line } = encodeRecord({
       at: '2026-11-27T12:00:00.000Z',
       event: { kind: 'unclosed', unsigned: 1 },
@@ -119,7 +119,7 @@ describe('one line', () => {
     ['hello', true],
     ['hello\t', false],
     ['{"at":"é', false],
-  ])('%j can be what a crash leaves: %s', (text, isSo) => {
+  ])('%j can be left by a crash: %s', (text, isSo) => {
     expect(looksUnfinished(Buffer.from(text))).toBe(isSo);
   });
 });

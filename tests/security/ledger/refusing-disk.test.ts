@@ -56,10 +56,10 @@ function failingDisk(): {
   };
 }
 
-describe('a disk that refuses', () => {
+describe('a disk error', () => {
   const message = expect.stringContaining('the audit log cannot be written');
 
-  it('because it is full: the append says so, nothing stands, and it goes on once there is room', async () => {
+  it('for lack of space fails the append, writes nothing, and appending works once there is space', async () => {
     const folder = temporaryFolder();
     const disk = failingDisk();
     const chain = await openSmall(folder, { openFile: disk.openFile });
@@ -75,7 +75,7 @@ describe('a disk that refuses', () => {
     expect(await numbersIn(folder)).toEqual([1, 3]);
   });
 
-  it('of many calls at once fails those that do not stand, and no other', async () => {
+  it('during concurrent appends fails exactly those that were not written', async () => {
     const folder = temporaryFolder();
     const disk = failingDisk();
     const chain = await openSmall(folder, { openFile: disk.openFile });
@@ -91,7 +91,7 @@ describe('a disk that refuses', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact' });
   });
 
-  it('a new segment: the old one stays whole', async () => {
+  it('while creating a segment leaves the previous one intact', async () => {
     const folder = temporaryFolder();
     const disk = failingDisk();
     const chain = await openSmall(folder, { openFile: disk.openFile });
@@ -112,7 +112,7 @@ describe('a disk that refuses', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact' });
   });
 
-  it('to sync: nothing more is acknowledged until the log is opened again', async () => {
+  it('on sync fails all further appends until the log is reopened', async () => {
     const folder = temporaryFolder();
     const disk = failingDisk();
     const chain = await openSmall(folder, { openFile: disk.openFile });
@@ -127,7 +127,7 @@ describe('a disk that refuses', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact' });
   });
 
-  it.runIf(hasFileModes)('because the folder may only be read, or not even that', async () => {
+  it.runIf(hasFileModes)('from a read-only or inaccessible folder is reported as no-permission', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 2);
     for (const mode of [0o555, 0o000]) {
@@ -138,7 +138,7 @@ describe('a disk that refuses', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact', entries: 5 });
   });
 
-  it.each(['EACCES', 'EROFS'])('with %s, in words', async (code) => {
+  it.each(['EACCES', 'EROFS'])('%s is reported as no-permission', async (code) => {
     const folder = temporaryFolder();
     const disk = failingDisk();
     disk.fail('open', code);

@@ -67,7 +67,7 @@ describe('retention', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact' });
   });
 
-  it('of which nobody speaks is a broken chain, and so is more than was said', async () => {
+  it('reports a broken chain if segments are missing without a retention entry, or beyond it', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 20);
     rmSync(segmentPath(folder, 1));
@@ -84,7 +84,7 @@ describe('retention', () => {
     expect(await verifyChain(said)).toMatchObject({ kind: 'broken', index: 1, reason: 'missing' });
   });
 
-  it('that the key did not sign is not carried out', async () => {
+  it('is not carried out if its entry has an invalid signature', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 20);
     const files = readFiles(folder);
@@ -114,7 +114,7 @@ describe('retention', () => {
     });
   });
 
-  it('that a crash cut short is finished at the next opening', async () => {
+  it('that a crash interrupted is completed when the log is next opened', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 20);
     const before = readFiles(folder);

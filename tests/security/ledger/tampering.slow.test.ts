@@ -62,7 +62,7 @@ async function verdictsOfLines(folder: string, changed: readonly Pick<PlacedLine
   return await verdicts(folder, filesOf(changed));
 }
 
-it('a chain that nobody touched is whole, over several segments', async () => {
+it('an unmodified chain of several segments is intact', async () => {
   const { alone, compared } = await verdicts(temporaryFolder(), files);
   expect(files.size).toBeGreaterThan(4);
   expect(alone).toMatchObject({
@@ -76,8 +76,8 @@ it('a chain that nobody touched is whole, over several segments', async () => {
   expect(alone).toMatchObject({ lastSigned: { index: lines.length - 1 } });
 });
 
-describe('any bit that is flipped', () => {
-  it('is found, and its record is named: at random places, all over the chain', async () => {
+describe('a flipped bit', () => {
+  it('is detected at random positions across the chain, and its record is named', async () => {
     const folder = temporaryFolder();
     writeFiles(folder, files);
     const random = createRandom(1, 'flips');
@@ -102,7 +102,7 @@ describe('any bit that is flipped', () => {
     }
   });
 
-  it('is found in every line feed, whatever bit', async () => {
+  it('is detected in every line feed', async () => {
     const folder = temporaryFolder();
     for (const [name, whole] of files)
       for (let offset = whole.indexOf(10); offset !== -1; offset = whole.indexOf(10, offset + 1)) {
@@ -113,7 +113,7 @@ describe('any bit that is flipped', () => {
       }
   });
 
-  it('and white space, a byte order mark, another order of members: the same JSON is not the same record', async () => {
+  it('is not the only change detected: so are white space, a byte order mark and reordered keys', async () => {
     const folder = temporaryFolder();
     const placed = lines.find(({ record, file }) => record.event.kind === 'event' && file !== at(1).file) ?? at(1);
     const { record, line } = placed;
@@ -135,8 +135,8 @@ describe('any bit that is flipped', () => {
   });
 });
 
-describe('a record that is taken out', () => {
-  it('is named as missing, whichever it is', async () => {
+describe('a removed record', () => {
+  it('is reported as missing at any position', async () => {
     const folder = temporaryFolder();
     for (let index = 1; index < lines.length; index++) {
       const { alone } = await verdictsOfLines(folder, lines.toSpliced(index - 1, 1));
@@ -144,7 +144,7 @@ describe('a record that is taken out', () => {
     }
   });
 
-  it('is the first of a whole segment that is gone', async () => {
+  it('is reported at the segment’s first index if a whole segment is removed', async () => {
     const names = [...files.keys()];
     for (const [position, name] of names.entries()) {
       if (position === names.length - 1) break;
@@ -155,8 +155,8 @@ describe('a record that is taken out', () => {
   });
 });
 
-describe('a record that is put in', () => {
-  it('is found where it is, when it is a copy of another', async () => {
+describe('an inserted record', () => {
+  it('is detected at its position if it is a copy of another', async () => {
     const folder = temporaryFolder();
     const random = createRandom(2, 'copies');
     for (let trial = 0; trial < tries(40); trial++) {
@@ -170,7 +170,7 @@ describe('a record that is put in', () => {
     }
   });
 
-  it('is found when its number, its link and its hash all fit', async () => {
+  it('is detected even if its index, link and hash are consistent', async () => {
     const folder = temporaryFolder();
     for (let place = 1; place < lines.length; place++) {
       const before = at(place);
@@ -189,7 +189,7 @@ describe('a record that is put in', () => {
     }
   });
 
-  it('at the end counts as nobody’s: the signature does not cover it', async () => {
+  it('at the end is reported as unsigned', async () => {
     const last = at(lines.length);
     const extra = forged(last, (record) => ({
       ...record,
@@ -207,8 +207,8 @@ describe('a record that is put in', () => {
   });
 });
 
-describe('records that change places', () => {
-  it('are found at the first of the two', async () => {
+describe('swapped records', () => {
+  it('are detected at the first of the two', async () => {
     const folder = temporaryFolder();
     const random = createRandom(3, 'swaps');
     for (let trial = 0; trial < tries(40); trial++) {
@@ -223,7 +223,7 @@ describe('records that change places', () => {
     }
   });
 
-  it('and segments that change names', async () => {
+  it('are detected if two segments are swapped', async () => {
     const names = [...files.keys()];
     const swapped = new Map(files);
     swapped.set(names[1] ?? '', files.get(names[2] ?? '') ?? Buffer.alloc(0));
@@ -233,8 +233,8 @@ describe('records that change places', () => {
   });
 });
 
-describe('what is written anew without the key', () => {
-  it('with a hash that fits: the record after it tells', async () => {
+describe('a rewrite without the signing key', () => {
+  it('of one record and its hash is detected by the next record’s link', async () => {
     const folder = temporaryFolder();
     for (const placed of lines.slice(0, -1)) {
       if (placed.record.event.kind !== 'event') continue;
@@ -245,7 +245,7 @@ describe('what is written anew without the key', () => {
     }
   });
 
-  it('with every link after it: the next head tells, and vouches for nothing since the one before', async () => {
+  it('of all later links is detected at the next head, and nothing after the previous head is trusted', async () => {
     const folder = temporaryFolder();
     for (const placed of lines.slice(0, -1)) {
       if (placed.record.event.kind !== 'event') continue;
@@ -258,7 +258,7 @@ describe('what is written anew without the key', () => {
     }
   });
 
-  it('without the heads: they are missed', async () => {
+  it('that omits the signed heads is detected', async () => {
     const bare = lines.filter(({ record, file }) => file === at(1).file && record.event.kind !== 'head');
     const many = [...bare, ...bare.slice(1), ...bare.slice(1)].map((one, place) =>
       forged(one, (record) => ({ ...record, index: place + 1 })),
@@ -270,7 +270,7 @@ describe('what is written anew without the key', () => {
     expect(alone).toMatchObject({ kind: 'broken', reason: 'bad-signature', signedBefore: 0 });
   });
 
-  it('with a key of its own: the deposited head tells', async () => {
+  it('that uses another key is detected by the deposited head', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, events);
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact' });
@@ -279,7 +279,7 @@ describe('what is written anew without the key', () => {
 });
 
 describe('against a deposited head', () => {
-  it('a tail cut at any record is found', async () => {
+  it('truncation at any record is detected', async () => {
     const folder = temporaryFolder();
     for (let kept = 1; kept < lines.length; kept++) {
       const { alone, compared } = await verdictsOfLines(folder, lines.slice(0, kept));
@@ -297,7 +297,7 @@ describe('against a deposited head', () => {
     });
   });
 
-  it('a tail cut at any byte is found', async () => {
+  it('truncation at any byte is detected', async () => {
     const folder = temporaryFolder();
     const [name = '', whole = Buffer.alloc(0)] = [...files].at(-1) ?? [];
     for (let size = whole.length - 1; size >= 0; size -= 29) {
@@ -306,7 +306,7 @@ describe('against a deposited head', () => {
     }
   });
 
-  it('an older copy that is put back is found, also after it went on', async () => {
+  it('a restored older copy is detected, even after more entries were appended', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 5);
     const older = temporaryFolder();

@@ -38,7 +38,7 @@ const without =
   (question, index) =>
     index === absent && question.kind !== 'keys' && question.kind !== 'shares' ? null : lie(question, index);
 
-it('opens no sum of two as one of three', () => {
+it('cannot pass off a sum of two hospitals as a sum of three', () => {
   const members = membersOf(3, random);
   const counting: Lie = (question) => ('counted' in question ? { ...question, counted: idsOf(members) } : question);
   expect(() => addUp(members, without(2, counting))).toThrow('included hospitals that sent nothing');
@@ -48,7 +48,7 @@ it('opens no sum of two as one of three', () => {
   expect(addUp(two, without(2))).toEqual(sumOf(two.slice(0, 2)));
 });
 
-it('takes no word that a hospital without masks in common is there', () => {
+it('cannot claim that a hospital is present if it has exchanged no masks', () => {
   const lie: Lie = (question, index) => {
     if (index === 2 && question.kind !== 'keys') return null;
     return question.kind === 'masked' ? { ...question, absent: [] } : question;
@@ -57,7 +57,7 @@ it('takes no word that a hospital without masks in common is there', () => {
 });
 
 it.each([{ usual: 1e-30 }, { mostRows: 1e12 }])(
-  'opens no sum where some were told %o, which makes zeros of their parts',
+  'cannot unmask a sum if it sent some hospitals %o, which zeroes their contributions',
   (told) => {
     const lie: Lie = (question, index) =>
       question.kind === 'masked' && index > 0 ? { ...question, ...told } : question;
@@ -65,7 +65,7 @@ it.each([{ usual: 1e-30 }, { mostRows: 1e12 }])(
   },
 );
 
-it('opens no sum of hospitals that began with different adapters', () => {
+it('cannot unmask a sum of hospitals that started from different adapters', () => {
   const members = membersOf(3, random).map((member, index) => ({
     ...member,
     hospital: { ...member.hospital, start: index === 0 ? 'one adapter' : 'one that learns nothing' },
@@ -73,7 +73,7 @@ it('opens no sum of hospitals that began with different adapters', () => {
   expect(() => addUp(members, honestly)).toThrow('received a different request');
 });
 
-it('cannot tell each another set of who is missing, for the keys of all partners of one', () => {
+it('cannot send each hospital a different dropout list to collect the keys of one hospital’s partners', () => {
   const members = membersOf(7, random);
   const ids = idsOf(members);
   const setOf = (index: number): string[] => [...new Set([0, index, 1, 2])].map((place) => ids[place] ?? '');
@@ -82,7 +82,7 @@ it('cannot tell each another set of who is missing, for the keys of all partners
   expect(() => addUp(members, lie)).toThrow('have not confirmed');
 });
 
-it('cannot agree in the name of hospitals, or count one twice', () => {
+it('cannot forge the hospitals’ confirmations, or count one twice', () => {
   for (const forge of [
     (ids: string[]) => ({
       agreed: ids,
@@ -95,7 +95,7 @@ it('cannot agree in the name of hospitals, or count one twice', () => {
   }
 });
 
-it('gets the same sum again, but none that differs by one hospital or by its numbers', () => {
+it('can repeat a sum, but not with one hospital fewer or with different scaling', () => {
   const members = membersOf(4, random);
   expect(addUp(members, honestly)).toEqual(sumOf(members));
   expect(() => addUp(members, without(3), 2)).toThrow('differ by fewer than 3 hospitals');
@@ -104,7 +104,7 @@ it('gets the same sum again, but none that differs by one hospital or by its num
   expect(addUp(members, honestly, 4)).toEqual(sumOf(members));
 });
 
-it('gets a second sum only if the difference is a sum of three hospitals too', () => {
+it('gets a second sum only if it differs from the first by at least three hospitals', () => {
   const members = membersOf(6, random);
   addUp(members, honestly);
   expect(() => addUp(members.slice(0, 4), honestly, 2)).toThrow('differ by fewer than 3 hospitals');
@@ -124,7 +124,7 @@ it('does not choose who holds the shares of a hospital', () => {
   expect(() => addUp(membersOf(5, random), lie)).toThrow('different partners');
 });
 
-it('cannot cut a large ring into parts that have sums of their own', () => {
+it('cannot split a large ring into groups whose sums can be unmasked separately', () => {
   const ring = Array.from({ length: 200 }, (_, index) => String(index));
   const lacking = (...gaps: [number, number][]) =>
     new Set(ring.filter((_, place) => !gaps.some(([from, length]) => place >= from && place < from + length)));
@@ -132,7 +132,7 @@ it('cannot cut a large ring into parts that have sums of their own', () => {
   expect(isConnected(ring, lacking([0, 32], [100, 32]))).toBe(false);
 });
 
-it('remembers the sums that an earlier release has opened', () => {
+it('hospitals remember the sums that an earlier release has unmasked', () => {
   const members = membersOf(4, random);
   const [first] = members;
   expectDefined(first, 'member').memory = sumMemorySchema.parse({

@@ -11,7 +11,7 @@ import { isSoak } from '../../support/soak.ts';
 
 const rounds = isSoak ? 10_000 : 16;
 
-it('gives the exact sum of whose part has come, or nothing, in seeded rounds with drop-outs at every question', () => {
+it('gives the exact sum of the received contributions, or nothing, in seeded rounds with dropouts at every stage', () => {
   const outcomes = Array.from({ length: rounds }, (_, seed) => randomRound(seed));
   const revealing = outcomes.filter(({ opened }) => opened !== null);
   expect(revealing.map(({ opened }) => opened)).toEqual(revealing.map(({ expected }) => expected));
@@ -19,7 +19,7 @@ it('gives the exact sum of whose part has come, or nothing, in seeded rounds wit
   expect(revealing.length).toBeLessThan(rounds);
 });
 
-it('counts who has sent its part and died, and not who has not sent it', () => {
+it('includes a hospital that drops out after sending its contribution, but not one that drops out before', () => {
   const random = createRandom(1);
   const members = membersOf(5, random);
   const sum = beginSum(members);
@@ -41,7 +41,7 @@ it('counts who has sent its part and died, and not who has not sent it', () => {
   expect(sum.open()).toEqual(sumOf([first, ...others]));
 });
 
-it('adds up more hospitals than have secrets in common, some of which are missing', () => {
+it('shares secrets with only 64 neighbours in a sum of 70 hospitals', () => {
   const random = createRandom(5);
   const members = membersOf(70, random, 60);
   const sum = beginSum(members, 60);
@@ -61,7 +61,7 @@ it('adds up more hospitals than have secrets in common, some of which are missin
   expect(sum.open()).toEqual(sumOf(members.slice(3)));
 });
 
-it('goes round a share that was made up', () => {
+it('recovers from a forged share by using an honest one', () => {
   const random = createRandom(2);
   const members = membersOf(4, random);
   const sum = beginSum(members);
@@ -101,7 +101,7 @@ describe('a hospital', () => {
     respond(own.hospital, { round: 1, attempt, question }, memory, bytesFrom(random));
   const ids = members.map(({ hospital }) => hospital.id);
 
-  it('answers the same question with the same bits', () => {
+  it('gives an identical response to a repeated request', () => {
     const before = own.memory;
     expect(answerTo(masked).part).toEqual(answerTo(masked).part);
     expect(answerTo(shares)).toEqual({ ...answerTo(shares), memory: before });
@@ -112,7 +112,7 @@ describe('a hospital', () => {
     expect(() => answerTo({ ...agree, counted: ids.slice(0, 3) })).toThrow('two conflicting requests');
   });
 
-  it('shares nothing with a hospital that the server has made up, or whose keys it has put in place', () => {
+  it('shares no secrets with a hospital that the server has invented, or whose keys it has replaced', () => {
     const [, second, ...others] = shares.neighbours;
     const { keys } = expectDefined(second, 'neighbour');
     const { memory } = answerTo({ kind: 'keys' }, 3);
@@ -126,7 +126,7 @@ describe('a hospital', () => {
     }
   });
 
-  it('says so when it has forgotten', () => {
+  it('responds "forgotten" if it has lost its state or its data has changed', () => {
     expect(answerTo(masked, 1, null).answer).toEqual({ kind: 'forgotten' });
     const changed = { ...own.hospital, digest: 'other rows' };
     expect(respond(changed, { round: 1, attempt: 1, question: masked }, own.memory, bytesFrom(random)).answer).toEqual({
@@ -135,7 +135,7 @@ describe('a hospital', () => {
   });
 });
 
-it('shows the server nothing of one part: it tells a bit of it from another no better than by guessing', () => {
+it('masks its contribution so that the server cannot guess its bits better than chance', () => {
   const [runs, bits, random] = [8, 1000, createRandom(4)];
   /** How often the server is right that knows both candidates, and sees what one hospital sends before the sum is opened. */
   const rightGuesses = (isMasked: boolean): number => {

@@ -42,7 +42,7 @@ function totalSeen(members: readonly Member[], usualOfOthers: number | null = nu
   return total;
 }
 
-it('the masks cancel if all hospitals were sent the same', () => {
+it('the masks cancel if all hospitals were sent the same request', () => {
   const members = fourHospitals();
   expect(totalSeen(members)).toEqual(sumOf(members));
 });
@@ -52,7 +52,7 @@ it.each([null, 'hospital-3'])('the operator cannot pose as the other hospitals w
   expect(() => totalSeen(members)).toThrow('keys that do not belong to any hospital');
 });
 
-it('the total is random if the others are told to clip their parts to nothing, and would not be without signed keys', () => {
+it('the total is random if the others are told to clip their updates to zero, and would not be without signed keys', () => {
   const [signed, unsigned] = [fourHospitals(), fourHospitals(() => null)];
   expect(totalSeen(signed, 1e-30).filter((word, at) => word === sumOf(signed)[at])).toHaveLength(0);
   expect(totalSeen(unsigned, 1e-30)).toEqual(sumOf(unsigned));

@@ -45,22 +45,25 @@ function filesOpenIn(folder: string): readonly string[] {
     });
 }
 
-it.runIf(hasProcFolder)('encrypts a file without a name, and frees it with its last row', async () => {
-  const folder = temporaryFolder();
-  vi.stubEnv('TMPDIR', folder);
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const rows = [new RowStore<{ text: string }>(['text'], 0).keep({ text: 'thrombosis' })];
-  await turn();
-  collectGarbage();
-  await turn();
-  expect(rows.map(({ text }) => text)).toEqual(['thrombosis']);
-  expect(readdirSync(folder)).toEqual([]);
-  expect(filesOpenIn(folder).map((path) => readFileSync(path, 'latin1'))).toEqual([
-    expect.stringMatching(/^(?!.*thrombosis).{10}/s),
-  ]);
-  rows.length = 0;
-  await expect.poll(() => (collectGarbage(), filesOpenIn(folder)), { timeout: 20_000 }).toEqual([]);
-});
+it.runIf(hasProcFolder)(
+  'encrypts rows in an unlinked file, and closes it when its last row is garbage-collected',
+  async () => {
+    const folder = temporaryFolder();
+    vi.stubEnv('TMPDIR', folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const rows = [new RowStore<{ text: string }>(['text'], 0).keep({ text: 'thrombosis' })];
+    await turn();
+    collectGarbage();
+    await turn();
+    expect(rows.map(({ text }) => text)).toEqual(['thrombosis']);
+    expect(readdirSync(folder)).toEqual([]);
+    expect(filesOpenIn(folder).map((path) => readFileSync(path, 'latin1'))).toEqual([
+      expect.stringMatching(/^(?!.*thrombosis).{10}/s),
+    ]);
+    rows.length = 0;
+    await expect.poll(() => (collectGarbage(), filesOpenIn(folder)), { timeout: 20_000 }).toEqual([]);
+  },
+);
 
 it('remembers the windows of a stored text only while one is in use', async () => {
   const [ids, target] = [Uint16Array.of(1, 2, 3), { kind: 'class', label: 0 } as const];

@@ -13,7 +13,7 @@ const key = new Uint8Array(32).fill(7);
 const records = ['one', '', 'a third record'].map((text) => Buffer.from(text));
 const damaged = expect.objectContaining({ code: 'dataset-damaged' });
 
-describe('sealed records', () => {
+describe('encrypted records', () => {
   it('are read one by one, from memory or a file, in any order', async () => {
     const bytes = sealRecords(key, { of: 'a test' }, records);
     const path = join(temporaryFolder(), 'records');
@@ -25,7 +25,7 @@ describe('sealed records', () => {
     }
   });
 
-  it('show nothing, and are never the same twice', () => {
+  it('reveal no plaintext, and never encrypt to the same bytes twice', () => {
     const [one, two] = [1, 2].map(() => Buffer.from(sealRecords(key, { of: 'a test' }, records)));
     expect(one?.includes('record')).toBe(false);
     expect(one?.includes('test')).toBe(false);

@@ -35,8 +35,8 @@ async function readAll(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
 
 const refused = { name: 'Failure', code: 'dataset-damaged' };
 
-describe('a sealed file', () => {
-  it('gives back what was written, however it was cut into pieces', async () => {
+describe('an encrypted file', () => {
+  it('returns what was written, however the writes were split', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.integer({ min: 0, max: 140_000 }), { maxLength: 5 }), async (sizes) => {
         const pieces = sizes.map((size) => randomBytes(size));
@@ -50,7 +50,7 @@ describe('a sealed file', () => {
     );
   });
 
-  it.each([0, 1, 65_535, 65_536, 65_537, 131_072])('keeps %i bytes at the border of a chunk', async (size) => {
+  it.each([0, 1, 65_535, 65_536, 65_537, 131_072])('round-trips %i bytes at a chunk boundary', async (size) => {
     const whole = randomBytes(size);
     const { path } = await seal([whole]);
     expect((await readAll(readSealed(path, key))).equals(whole)).toBe(true);
@@ -68,7 +68,7 @@ describe('a sealed file', () => {
     }
   });
 
-  it('refuses a file that is cut at any border of a chunk, or has more behind it', async () => {
+  it('refuses a file that is truncated at any chunk boundary, or has trailing bytes', async () => {
     const { path } = await seal([randomBytes(3 * 65_536)]);
     const bytes = await readFile(path);
     for (const end of [0, 20, 40, 40 + 65_552, 40 + 2 * 65_552, bytes.length - 1]) {
@@ -98,7 +98,7 @@ describe('a sealed file', () => {
     await expect(readAll(readSealed(first.path, key))).rejects.toMatchObject(refused);
   });
 
-  it('gives nothing of a bad chunk, and refuses another key', async () => {
+  it('refuses a wrong key without returning any plaintext', async () => {
     const { path } = await seal([randomBytes(100)]);
     const seen: Uint8Array[] = [];
     const reading = (async () => {
@@ -108,7 +108,7 @@ describe('a sealed file', () => {
     expect(seen).toEqual([]);
   });
 
-  it('can be read with the key of this file alone, which opens no other', async () => {
+  it('can be read with its per-file key, which opens no other file', async () => {
     const first = await seal([Buffer.from('one')]);
     const second = await seal([Buffer.from('two')]);
     const fileKey = await fileKeyOfFile(first.path, key);
@@ -116,7 +116,7 @@ describe('a sealed file', () => {
     await expect(readAll(readSealedWithFileKey(second.path, fileKey))).rejects.toMatchObject(refused);
   });
 
-  it('says that a file is missing', async () => {
+  it('reports a missing file', async () => {
     await expect(readAll(readSealed(join(folder, 'none'), key))).rejects.toMatchObject({ code: 'dataset-missing' });
   });
 });

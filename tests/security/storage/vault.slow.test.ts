@@ -88,7 +88,7 @@ describe('a vault', () => {
     again.close();
   });
 
-  it('opens with the code of its newest recovery sheet, whatever becomes of passphrase or keystore', async () => {
+  it('opens with its newest recovery code, even if the keystore is lost or the passphrase changes', async () => {
     const keystore = memoryKeystore();
     const vault = await createVault(root, { passphrase: null, keystore });
     const first = await vault.makeRecoveryCode();
@@ -118,7 +118,7 @@ describe('a vault', () => {
     await expect(openVault(root, byPassphrase)).rejects.toMatchObject({ code: 'run-invalid' });
   });
 
-  it('asks the keystore of the system whether it keeps anything, and lives without', async () => {
+  it('checks whether the system keystore is available without throwing', async () => {
     expect(typeof (await systemKeystore().isAvailable())).toBe('boolean');
   });
 });
@@ -126,7 +126,7 @@ describe('a vault', () => {
 describe('the database of a vault', () => {
   const key = Buffer.alloc(32, 3);
 
-  it('refuses a newer one', () => {
+  it('refuses a database with a newer schema', () => {
     const path = join(root, 'a.db');
     openVaultDatabase(path, key, [{ version: 9, sql: 'create table later (id integer);' }]).close();
     expect(() => openVaultDatabase(path, key, [{ version: 1, sql: '' }])).toThrow(
@@ -134,7 +134,7 @@ describe('the database of a vault', () => {
     );
   });
 
-  it('skips a step that another process has applied in the meantime', () => {
+  it('skips a migration that another process has applied in the meantime', () => {
     const path = join(root, 'c.db');
     const step = { version: 1, sql: 'create table one (id integer); insert into one values (4);' };
     const overtaken = {
@@ -149,7 +149,7 @@ describe('the database of a vault', () => {
     database.close();
   });
 
-  it('takes each step once, all of it or nothing', () => {
+  it('applies each migration once and atomically', () => {
     const path = join(root, 'b.db');
     const first = { version: 1, sql: 'create table one (id integer);' };
     openVaultDatabase(path, key, [first]).close();
@@ -162,7 +162,7 @@ describe('the database of a vault', () => {
     database.close();
   });
 
-  it('keeps nothing of a transaction that fails', () => {
+  it('rolls back a transaction that fails', () => {
     const database = openVaultDatabase(join(root, 'c.db'), key, [{ version: 1, sql: 'create table t (id integer);' }]);
     expect(() =>
       database.transaction(() => {
@@ -174,7 +174,7 @@ describe('the database of a vault', () => {
     database.close();
   });
 
-  it('says that another key does not open it', () => {
+  it('refuses a wrong key', () => {
     const path = join(root, 'd.db');
     openVaultDatabase(path, key, [{ version: 1, sql: 'create table t (id integer);' }]).close();
     expect(() => openVaultDatabase(path, Buffer.alloc(32, 4), [])).toThrow(
@@ -183,8 +183,8 @@ describe('the database of a vault', () => {
   });
 });
 
-describe('a key that is handed over', () => {
-  it('reaches the one that asked, and nobody else', () => {
+describe('a key that is passed to another process', () => {
+  it('can be decrypted only by the requester, and only if it is unaltered', () => {
     const asked = openGrantRequest();
     const sealed = sealGrant(asked.publicKey, Buffer.from('the key of one file'));
     expect(Buffer.from(sealed, 'base64').includes('the key')).toBe(false);
@@ -201,8 +201,8 @@ describe('a key that is handed over', () => {
   });
 });
 
-describe('what stands for a person', () => {
-  it('is the same for the same key however it is written, and another under another secret', () => {
+describe('a person’s pseudonym', () => {
+  it('ignores surrounding spaces and the Unicode form of the ID, and depends on the secret', () => {
     const secret = Buffer.alloc(32, 1);
     expect(personHash(secret, ' P-00é1 ')).toBe(personHash(secret, 'P-00e\u03011'));
     expect(personHash(secret, 'P-001')).not.toBe(personHash(Buffer.alloc(32, 2), 'P-001'));
