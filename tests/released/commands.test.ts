@@ -48,7 +48,7 @@ describe('a released command', () => {
     expect(command.registeredArguments.length).toBeGreaterThanOrEqual(given.length);
   });
 
-  it.each(choices)('means what it meant: cloister $words', async ({ words, options }) => {
+  it.each(choices)('is parsed to the same options as before: cloister $words', async ({ words, options }) => {
     const got: unknown[] = [];
     const take = (chosen: unknown) => {
       got.push(chosen);

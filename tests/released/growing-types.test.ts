@@ -10,7 +10,7 @@ const root = join(import.meta.dirname, '../..');
 const types = readFileSync(join(root, 'api/index.d.ts'), 'utf8');
 
 it.each(['type Task', 'type Unlikeness', 'type Prediction', 'type Event', 'review', 'predict'])(
-  '%s says that it may grow',
+  '%s is documented as open to additions',
   (name) => {
     const before = types.slice(0, types.search(new RegExp(`(export|readonly| ) ${name}\\b`)));
     expect(before.slice(before.lastIndexOf('/**'))).toMatch(/Later versions may add[^]*\*\/\s*$/);

@@ -25,7 +25,7 @@ const rowsOf = (path: string) =>
     share: Number(row['p(yes)']),
   }));
 
-it('resumes after the update, in an arithmetic that gives the saved answers', async () => {
+it('resumes after the update, in an arithmetic that reproduces the saved predictions', async () => {
   const { at, resume } = interrupted();
   const saved = readFileSync(at('many.csv.unfinished/table.csv'), 'utf8');
   expect(await resume()).toMatchObject({ kind: 'result', rows: 160 });
@@ -35,7 +35,7 @@ it('resumes after the update, in an arithmetic that gives the saved answers', as
   );
 });
 
-it('is refused and kept if the saved answers are not those of this release', async () => {
+it('is refused and kept if this release does not reproduce the saved predictions', async () => {
   const { at, resume } = interrupted();
   const lines = at('many.csv.unfinished/table.csv');
   const other = readFileSync(lines, 'utf8').replace('0.056853,0.943147', '0.066853,0.933147');

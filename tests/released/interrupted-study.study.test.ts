@@ -13,7 +13,7 @@ import { builtProgram } from '../support/built-programs.ts';
 import { startServer } from '../support/federation/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('an interrupted study goes on to its end', async () => {
+it('an interrupted study of an earlier release resumes and finishes', async () => {
   const folder = temporaryFolder();
   cpSync(join(import.meta.dirname, '../fixtures/released/stored'), folder, { recursive: true });
   const server = await startServer({

@@ -34,13 +34,13 @@ it.each([
   expect(await cloister(words)).toMatchObject({ kind: 'result', ...result });
 });
 
-it('an adapter is tested with the result that it had', async () => {
+it('a stored adapter gives the same test result as before', async () => {
   // Rounding to integers moves it by less than a thousandth, by how much depends on the processor.
   const test = { examples: 14, accuracy: 0.5, loss: expect.closeTo(0.7107, 2) };
   expect(await cloister(`evaluate ${permitted} --adapter finished-adapter --threads 1`)).toMatchObject({ test });
 });
 
-it('a training that was killed goes on to the end that it would have had', async () => {
+it('a killed training run resumes and gives the result of an uninterrupted one', async () => {
   const test = { examples: 14, accuracy: 0.5, loss: expect.closeTo(0.6963, 3) };
   expect(await cloister(`train --resume interrupted ${opened}`)).toMatchObject({ kind: 'result', test });
 

@@ -30,7 +30,7 @@ async function exportedEntityModel(format: Format, family: string, training: Tra
 }
 
 it.each(['safetensors', 'peft'] as const)(
-  'a %s export has the script, and says what other code gets',
+  'a %s export includes entities.py, and warns that a standard token classifier is less accurate',
   async (format) => {
     const { folder } = await exportedEntityModel(format, 'bert');
     expect(readdirSync(folder)).toEqual(expect.arrayContaining(['entities.py', 'classify.py', 'note_statements.py']));

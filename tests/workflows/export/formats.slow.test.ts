@@ -26,7 +26,7 @@ const ia3 = {
 } as const;
 const sparse = new Map([['model.layers.1.self_attn.q_proj', [0, 3, 9]]]);
 
-describe('a merged model answers as the adapter does', () => {
+describe('a merged model gives the same logits as the adapter', () => {
   it.each<[string, string, Training]>([
     ['LoRA', 'llama_rope3', {}],
     ['LoRA', 'gpt2', {}],
@@ -77,7 +77,7 @@ it.each([
   expect(largestDifference(rounded?.values, values)).toBeLessThan(step * Math.max(...values.map(Math.abs)));
 });
 
-it('a GGUF LoRA has the scale of rsLoRA in B, and the rows of q in pairs', async () => {
+it('a GGUF LoRA folds the rsLoRA scale into B, and permutes the rows of q into pairs', async () => {
   const adapter = await trainedModel('llama_tied', { adapter: { ...lora, isRankStabilized: true } });
   const { parameters, checkpoint } = await opened({ adapter });
   checkpoint.close();
@@ -92,7 +92,7 @@ it('a GGUF LoRA has the scale of rsLoRA in B, and the rows of q in pairs', async
 });
 
 it.each(['llama_rope3', 'qwen3', 'gemma3', 'phi3'])(
-  'the GGUF file of %s splits texts and writes prompts as in training',
+  'the GGUF file of %s tokenises texts and formats prompts as in training',
   async (family) => {
     const adapter = await trainedModel(family);
     const { checkpoint } = await opened({ adapter });
@@ -113,7 +113,7 @@ it.each<[string, Training['sidecar']]>([
   ['qwen3', { task: 'chat' }],
   ['qwen3', { task: 'chat', system: 'Say "no" {% if %}\n\\ größer' }],
   ['gemma3', { task: 'generation', system: 'Be brief.' }],
-])('the template for %s trained as %j gives the ids of training', async (family, sidecar = {}) => {
+])('the template for %s trained as %j gives the same token ids as in training', async (family, sidecar = {}) => {
   const trained = await opened({
     adapter: await trainedModel(family, { sidecar: { ...sidecar, maxTokens: 120, whole: true } }),
   });
@@ -133,7 +133,7 @@ it.each<[string, Training['sidecar']]>([
   checkpoint.close();
 });
 
-it('a rule of splitting that llama.cpp has no name for gets none', () => {
+it('a pre-tokenizer that llama.cpp does not know gets no name', () => {
   expect(splittingName({ type: 'ByteLevel', add_prefix_space: false, use_regex: true }, false)).toBe('gpt-2');
   expect(splittingName({ type: 'ByteLevel', add_prefix_space: true, use_regex: true }, false)).toBeNull();
   expect(splittingName({ type: 'Whitespace' }, false)).toBeNull();
@@ -185,7 +185,7 @@ it.each<[string, Training]>([
 
 const bent = [-9, -3, -1, 0, 1, 9].map((x): [number, number] => [x, Math.cbrt(x) + 1]);
 
-it.each([{}, { curve: bent }])('ONNX of several labels gives each its own sigmoid: %j', async (more) => {
+it.each([{}, { curve: bent }])('ONNX of a multi-label model applies a sigmoid to each label: %j', async (more) => {
   const decision = { ...expectDefined(severalLabels.decision ?? undefined, 'decision'), ...more };
   const adapter = await trainedModel('bert', { ...severalLabels, decision });
   const session = await InferenceSession.create(join(await exported(adapter, { format: 'onnx' }), 'model.onnx'));
@@ -199,7 +199,7 @@ it.each([{}, { curve: bent }])('ONNX of several labels gives each its own sigmoi
   await session.release();
 });
 
-it('classify.py cuts, counts and decides with the Python of the docs', () => {
+it('classify.py contains the same Python functions as the adapter format reference', () => {
   const read = (path: string): string => readFileSync(join(import.meta.dirname, '../../..', path), 'utf8');
   const [docs, script] = [read('docs/reference/adapter-format.md'), read('assets/export/classify.py')];
   for (const name of ['pieces', 'passages', 'cut', 'word_logits', 'along_curve', 'decide_each', 'decide'])
@@ -207,7 +207,7 @@ it('classify.py cuts, counts and decides with the Python of the docs', () => {
 });
 
 it.each(['onnx', 'safetensors'] as const)(
-  '%s exports a reading by statements under the names that its loaders expect',
+  '%s exports the settings of a per-statement model under the names that its loaders expect',
   async (format) => {
     const sidecar = { maxTokens: 4096, whole: true, window: 16, statements: 'separate' } as const;
     const out = await exported(

@@ -105,7 +105,7 @@ describe.runIf(llamaServer)('llama.cpp', () => {
   ];
 
   it.each(cases)(
-    'gives the log-probabilities of %s, merged and as a LoRA, and answers the prompt of training',
+    'gives the log-probabilities of %s, merged and as a LoRA, and responds to the training prompt',
     async (family, training) => {
       const adapter = await trainedModel(family, training);
       const { base, ids, tokenizer } = await promptOf(adapter);
@@ -281,7 +281,7 @@ for case in given:
     );
   });
 
-  it('classify.py composes accents as Cloister’s readers do', async () => {
+  it('classify.py gives the same prediction for composed and decomposed accents', async () => {
     const texts = ['größer', 'kleiner'].map((word) => `Die Läsion ist ${word}.`);
     const words = await fittedWordHead(letters.map((_, row) => labelledText(texts[row % 2] ?? '', row % 2, row)));
     const adapter = await trainedModel('bert', { pooling: 'mean', words });
@@ -296,7 +296,7 @@ for case in given:
     expect(decomposed).toEqual(composed);
   });
 
-  it('classify.py gives each of several labels by its own threshold', async () => {
+  it('classify.py applies each label’s own threshold in a multi-label task', async () => {
     const { found, predicted } = await inBoth(await trainedModel('bert', severalLabels), [[one]]);
     const [no = 0, yes = 0] = predicted.flatMap((own) => (own.kind === 'labels' ? own.probabilities : []));
     expect(predicted).toMatchObject([{ labels: [0] }]);

@@ -47,7 +47,7 @@ it.each<[ExportFormat, RegExp, string, Training]>([
   );
 });
 
-it('a model that its server keeps, and a trial, do not leave', async () => {
+it('refuses to export a model that the server keeps, or the model of a test run', async () => {
   const study = temporaryFolder();
   writeFileSync(join(study, 'study.json'), '{}');
   await expect(exported(study, { format: 'gguf' })).rejects.toThrow(/the server keeps the model/);
@@ -58,7 +58,7 @@ it('a model that its server keeps, and a trial, do not leave', async () => {
   );
 });
 
-it('the card says what the files alone do not do, and what they give away', async () => {
+it('the model card states the required preprocessing and the privacy risks', async () => {
   const sidecar = { window: 32, masking: { style: 'words' }, simulated: true } as const;
   const adapter = await trainedModel('bert', { pooling: 'mean', words, sidecar });
   const card = readFileSync(join(await exported(adapter, { format: 'onnx' }), 'README.md'), 'utf8');
@@ -73,13 +73,13 @@ it('the card says what the files alone do not do, and what they give away', asyn
     expect(card).toContain(said);
 });
 
-describe.each([false, true])('where the folder has other things too: %s', (isShared) => {
+describe.each([false, true])('writing an export (the folder has other files: %s)', (isShared) => {
   const placeIn = (parent: string) => ({ folder: isShared ? parent : join(parent, 'out'), isShared });
 
   it.each([
     ['ENOSPC', /out of space while exporting the model, so nothing was saved/],
     ['EFBIG', /too large for this file system/],
-  ])('%s half way leaves nothing', async (code, message) => {
+  ])('%s halfway through leaves no files behind', async (code, message) => {
     const parent = temporaryFolder();
     function* pieces(): Generator<Uint8Array> {
       yield new Uint8Array(10);
@@ -94,13 +94,13 @@ describe.each([false, true])('where the folder has other things too: %s', (isSha
     ['too little room', { freeBytes: async () => 1000 }, /needs 5 B, but the disk has only 1.0 kB free/],
     ['an interrupt', { signal: AbortSignal.abort() }, /Stopped/],
     ['a log that cannot be written', { beforeShown: async () => await Promise.reject(new Error('no log')) }, /no log/],
-  ])('%s leaves nothing', async (_, controls, message) => {
+  ])('%s leaves no files behind', async (_, controls, message) => {
     const parent = temporaryFolder();
     await expect(writeFiles(placeIn(parent), [fileOf('first', 'whole')], controls)).rejects.toThrow(message);
     expect(readdirSync(parent)).toEqual([]);
   });
 
-  it('nothing is replaced', async () => {
+  it('never overwrites an existing file', async () => {
     const place = placeIn(temporaryFolder());
     mkdirSync(place.folder, { recursive: true });
     await writeFiles(place, [fileOf('first', 'old')], {});

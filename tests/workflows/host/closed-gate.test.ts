@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { EnclaveProcess } from '../../../src-enclave/workflows/host/enclave-process.ts';
 import { startHospital } from '../../../src-enclave/workflows/host/hospital-host.ts';
 
-it('opens no other connection for a process whose gate was closed', async () => {
+it('opens no further connection for a process whose network connection was closed', async () => {
   const told: unknown[] = [];
   let say: (message: unknown) => void = () => {};
   const child: EnclaveProcess = {

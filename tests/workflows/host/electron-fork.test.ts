@@ -57,7 +57,7 @@ it('gives the process its environment and nothing else', () => {
   ]);
 });
 
-it('carries messages until the process has ended, which is told once, also to who asks later', () => {
+it('carries messages until the process exits, and reports the exit once, also to late listeners', () => {
   const { child, exits, process } = forked();
   const messages: unknown[] = [];
   process.onMessage((message) => messages.push(message));
@@ -72,7 +72,7 @@ it('carries messages until the process has ended, which is told once, also to wh
   expect(exits.length).toBe(2);
 });
 
-it('knows from the platform, or from what was printed, that memory ran out', async () => {
+it('detects an out-of-memory exit from the platform or from the output', async () => {
   const asked: (number | null)[] = [];
   const first = forked((pid) => asked.push(pid) > 0);
   first.child.pid = 7;
@@ -88,7 +88,7 @@ it('knows from the platform, or from what was printed, that memory ran out', asy
   expect(second.lines.length).toBe(1);
 });
 
-it('kills at once where it knows the process, and asks Electron where it does not', () => {
+it('asks Electron to kill a process that has no id yet or no longer exists', () => {
   const { child, process } = forked();
   expect(process.pid).toBe(null);
   process.kill();

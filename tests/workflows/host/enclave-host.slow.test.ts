@@ -51,7 +51,7 @@ function exitOf(host: EnclaveHost): Promise<EnclaveExit> {
   return new Promise((resolve) => host.onExit(resolve));
 }
 
-describe('a process that works', () => {
+describe('a working process', () => {
   it('starts, answers and ends when it is asked to', async () => {
     const host = hostOf('works');
     await host.start();
@@ -62,7 +62,7 @@ describe('a process that works', () => {
     expect(host.isRunning).toBe(false);
   });
 
-  it('is told of by notifications that fit, and by no others', async () => {
+  it('has its valid notifications delivered, and its invalid ones dropped', async () => {
     const host = hostOf('works');
     await host.start();
     const invalid: string[] = [];
@@ -89,7 +89,7 @@ describe('a process that works', () => {
     for (const name of Object.keys(secrets)) expect(names).not.toContain(name);
   });
 
-  it('passes on what it prints', async () => {
+  it('has its stderr forwarded', async () => {
     const lines: string[] = [];
     const host = hostOf('works', { onOutput: (line) => lines.push(line) });
     await host.start();
@@ -107,28 +107,28 @@ describe('a process that works', () => {
   });
 });
 
-describe('a process that does not', () => {
-  it('start is said to have failed to', async () => {
+describe('a process that', () => {
+  it('dies at start-up is reported as a failed launch', async () => {
     const host = hostOf('dies-at-start');
     await expect(host.start()).rejects.toMatchObject({ code: 'enclave-launch-failed' });
     expect(exits.at(-1)?.reason).toBe('launch-failed');
   });
 
-  it('answer is killed after the time it has', async () => {
+  it('never responds fails to launch after the timeout', async () => {
     const host = hostOf('never-answers', { helloTimeoutMs: 300 });
     await expect(host.start()).rejects.toMatchObject({ code: 'enclave-launch-failed' });
   });
 
-  it('want to serve says why', async () => {
+  it('refuses to start reports its reason', async () => {
     await expect(hostOf('refuses').start()).rejects.toMatchObject({ code: 'data-folder-in-use' });
   });
 
-  it('exist cannot be started', async () => {
+  it('has no module file fails to launch', async () => {
     const host = hostOf('works', { modulePath: '/nowhere/enclave.js' });
     await expect(host.start()).rejects.toMatchObject({ code: 'enclave-launch-failed' });
   });
 
-  it('survive a call has crashed, and the call is rejected', async () => {
+  it('crashes during a call is reported as crashed, and the call is rejected', async () => {
     const host = hostOf('crashes');
     await host.start();
     const exit = exitOf(host);
@@ -137,7 +137,7 @@ describe('a process that does not', () => {
     await expect(host.client.runs.list()).rejects.toMatchObject({ code: 'enclave-stopped' });
   });
 
-  it('survive a signal was killed', async () => {
+  it('receives SIGKILL is reported as killed', async () => {
     const host = hostOf('works');
     await host.start();
     const exit = exitOf(host);
@@ -145,7 +145,7 @@ describe('a process that does not', () => {
     expect(await exit).toMatchObject({ reason: 'killed' });
   });
 
-  it('say anything any more is killed as unresponsive', async () => {
+  it('hangs is killed as unresponsive', async () => {
     const host = hostOf('hangs', { silenceMs: 200 });
     await host.start();
     const exit = exitOf(host);
@@ -153,22 +153,22 @@ describe('a process that does not', () => {
     expect(await exit).toMatchObject({ reason: 'unresponsive' });
   });
 
-  it('end by itself is killed after the time it has', async () => {
+  it('does not exit on request is ended after the timeout', async () => {
     const host = hostOf('will-not-end', { endTimeoutMs: 300 });
     await host.start();
     await host.end();
     expect(exits.map(({ reason }) => reason)).toEqual(['asked']);
   });
 
-  it('keep to the contract has its answers refused', async () => {
+  it('violates the contract has its responses rejected', async () => {
     const host = hostOf('lies');
     await host.start();
     await expect(host.client.runs.list()).rejects.toMatchObject({ code: 'answer-invalid' });
   });
 });
 
-describe('a process that says too much', () => {
-  it('is read in lines of bounded length, and what is no message is dropped and counted', async () => {
+describe('a process’s output', () => {
+  it('is read in lines of bounded length, and invalid messages are dropped and counted', async () => {
     const lines: string[] = [];
     let refused = 0;
     const host = hostOf('floods', { onOutput: (line) => lines.push(line), onRefused: () => refused++ });
@@ -180,7 +180,7 @@ describe('a process that says too much', () => {
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(2000);
   });
 
-  it('about its heap before it aborts ran out of memory', async () => {
+  it('about a full heap before an abort is reported as out of memory', async () => {
     const host = hostOf('fills-its-heap');
     await host.start();
     const exit = exitOf(host);
@@ -189,7 +189,7 @@ describe('a process that says too much', () => {
   });
 });
 
-it('a fork that throws has failed to launch', async () => {
+it('reports a failed launch if fork throws', async () => {
   const host = hostOf('works', {
     fork: () => {
       throw new RangeError('no more processes');

@@ -26,14 +26,14 @@ async function started() {
   return { host, exits, process: forks.last() };
 }
 
-it('a process that answers when it is asked is left alone, however long nothing happens', async () => {
+it('an idle process that responds to pings is never killed', async () => {
   const { exits, process } = await started();
   await vi.advanceTimersByTimeAsync(100 * silenceMs);
   expect(process.calls.filter((name) => name === 'process.hello').length).toBeGreaterThan(50);
   expect(exits).toEqual([]);
 });
 
-it('a process that talks is not asked', async () => {
+it('a process that sends messages is not pinged', async () => {
   const { exits, process } = await started();
   process.reply = null;
   for (let second = 0; second < 60; second++) {
@@ -44,7 +44,7 @@ it('a process that talks is not asked', async () => {
   expect(exits).toEqual([]);
 });
 
-it('a process that says nothing is asked, and killed as unresponsive when it does not answer', async () => {
+it('a silent process is pinged, and killed as unresponsive if it does not respond', async () => {
   const { host, exits, process } = await started();
   const call = host.client.runs.list().catch((error: unknown) => error);
   process.reply = null;
@@ -55,7 +55,7 @@ it('a process that says nothing is asked, and killed as unresponsive when it doe
   expect(await call).toMatchObject({ code: 'enclave-stopped' });
 });
 
-it('nothing is asked of a process that ended', async () => {
+it('a process that has exited is not pinged', async () => {
   const { host, process } = await started();
   process.exit();
   await vi.advanceTimersByTimeAsync(10 * silenceMs);
@@ -63,7 +63,7 @@ it('nothing is asked of a process that ended', async () => {
   expect(process.calls).toEqual(['process.hello']);
 });
 
-it('an end that takes too long is a kill, and one that never comes is not waited for', async () => {
+it('kills a process that does not exit in time, and does not wait for its exit', async () => {
   const { host, process } = await started();
   process.reply = null;
   const ending = host.end();

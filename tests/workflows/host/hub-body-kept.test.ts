@@ -3,7 +3,7 @@ import { createHubClient } from '../../../src-enclave/workflows/host/hub/hub-cli
 import { startTestHub } from '../../support/hub-server.ts';
 import { collectGarbage } from '../../../src-enclave/common/base/collect-garbage.ts';
 
-it('a body that is read late is whole, however often memory was tidied meanwhile', async () => {
+it('a response body that is read late is complete, even after garbage collection', async () => {
   const hub = await startTestHub({ 'model.safetensors': Buffer.alloc(300_000, 7) });
   const mirror = new URL(hub.url);
   const client = createHubClient({ fetch, mirror, token: null, signal: undefined, silenceMs: 60_000 });

@@ -34,7 +34,7 @@ function withDriver(path: string): void {
 
 const probe = { modulePath: '', milliseconds: 10 };
 
-it('asks once for each driver, and runs take what was found', async () => {
+it('probes the GPU once per driver, and runs use the cached result', async () => {
   withDriver('/drivers/one');
   const [folder, { fork, started }] = [temporaryFolder(), process({ kind: 'correct', seconds: 1, cpuSeconds: 2 })];
   for (let time = 0; time < 2; time++) await probeGpu(folder, 1, { ...probe, fork });
@@ -51,7 +51,7 @@ it('asks once for each driver, and runs take what was found', async () => {
 });
 
 it.each(['ends', 'hangs', { kind: 'wrong' }, { kind: 'abacus' }])(
-  'keeps “no” where the probe says %o',
+  'caches that there is no usable GPU if the probe’s outcome is %o',
   async (answer) => {
     withDriver('/drivers/one');
     const folder = temporaryFolder();

@@ -38,8 +38,8 @@ async function webSocketServer(): Promise<number> {
 describe.each([
   ['a study’s server', openRelay, async () => `ws://127.0.0.1:${await webSocketServer()}`],
   ['a SuperLink', openTunnel, async () => `http://127.0.0.1:${await startHttp(healthy())}`],
-] as const)('the way to %s through a proxy', (_what, open, start) => {
-  it('that wants a login opens with the right one, and says what to do without', async () => {
+] as const)('a connection to %s through a proxy', (_what, open, start) => {
+  it('that requires a login succeeds with the right credentials, and says what to do without them', async () => {
     const server = await start();
     const { port } = await startProxy(null, null, login);
     const at = `127.0.0.1:${port}`;
@@ -53,14 +53,14 @@ describe.each([
     expect(refused).not.toMatch(/anna|wr0ng/);
   });
 
-  it('that wants another kind of login says that there is none to give', async () => {
+  it('that requires NTLM reports that this is not supported', async () => {
     const { port } = await startProxy('407 Authentication Required\r\nProxy-Authenticate: NTLM');
     expect(await outcome(open, await start(), `http://anna:s3cret@127.0.0.1:${port}`)).toMatch(
       /^proxy-login: .*NTLM authentication, which Cloister does not support/,
     );
   });
 
-  it('whose address cannot be used says how it is written', async () => {
+  it('with an invalid address reports that the address is not valid', async () => {
     const server = await start();
     for (const address of ['http://', 'http://anna:100%@127.0.0.1:1', 'socks5://127.0.0.1:1'])
       expect(await outcome(open, server, address)).toMatch(

@@ -11,7 +11,7 @@ const evaluate = async (values: Float32Array, limit: number) => {
   return { metrics: { examples: limit, loss: 2, perplexity: values === parameters ? 6 : 12 } };
 };
 
-it('measures both on as many rows, and the trained one only where that is not known', async () => {
+it('measures the trained and untrained model on as many rows, and reuses the trained result if it can', async () => {
   const whole = { examples: 40, loss: 2, perplexity: 7 };
   const few = await withUntrainedPerplexity(whole, { parameters, initial, evaluate });
   expect(few).toEqual({ ...whole, besideUntrained: { trained: 7, untrained: 12 } });
@@ -24,7 +24,7 @@ it('measures both on as many rows, and the trained one only where that is not kn
   expect(Math.max(...asked)).toBeLessThanOrEqual(100);
 });
 
-it('leaves metrics of labels as they are', async () => {
+it('leaves classification metrics unchanged', async () => {
   const labels = { examples: 40, loss: 0.5, accuracy: 0.8 };
   expect(await withUntrainedPerplexity(labels, { parameters, initial, evaluate })).toBe(labels);
 });

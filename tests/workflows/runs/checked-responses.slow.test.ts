@@ -36,7 +36,7 @@ async function scriptedModel() {
   return { ...model, initial: model.parameters, run: null };
 }
 
-it('the chat and the trial of the app get the marks and sources', async () => {
+it('the app’s chat and its single-case prediction return the marks and sources', async () => {
   const model = await scriptedModel();
   const asked = { id: 'run', from: 'run', request: 'one', side: 'trained', text: report } as const;
   const reply = await chat(model, { ...asked, earlier: [] }, () => {}, new AbortController().signal);

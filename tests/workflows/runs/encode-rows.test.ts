@@ -38,16 +38,19 @@ const plain = async (dataset: TaskDataset): Promise<unknown> => {
 };
 
 describe('encodeRows', () => {
-  it.each([null, 'words'] as const)('gives the same tokens of texts that are read again; masked: %s', async (masks) => {
-    const held = await load({ masks });
-    const few = await load({ masks, maxCharacters: 2000 });
-    expect(held.readAgain).toBeUndefined();
-    expect(few.examples.train.every(({ first, second }) => first === '' && second === '')).toBe(true);
-    expect({ ...few, examples: null, readAgain: null }).toEqual({ ...held, examples: null, readAgain: null });
-    expect(await plain(few)).toEqual(await plain(held));
-  });
+  it.each([null, 'words'] as const)(
+    'gives the same tokens when texts are read again from the file; redaction: %s',
+    async (masks) => {
+      const held = await load({ masks });
+      const few = await load({ masks, maxCharacters: 2000 });
+      expect(held.readAgain).toBeUndefined();
+      expect(few.examples.train.every(({ first, second }) => first === '' && second === '')).toBe(true);
+      expect({ ...few, examples: null, readAgain: null }).toEqual({ ...held, examples: null, readAgain: null });
+      expect(await plain(few)).toEqual(await plain(held));
+    },
+  );
 
-  it('stops between two pieces, and says how far it is', async () => {
+  it('reports its progress, and can be cancelled between two chunks', async () => {
     const dataset = await load({ maxCharacters: 0 });
     const controller = new AbortController();
     const said: string[] = [];

@@ -35,7 +35,7 @@ it.each([
   ['none', `${simulation} --together steps ${tuning}`],
   ['none', `${simulation} --together rounds ${tuning}`],
   ['none', `${simulation} --method split --cut 1 ${tuning}`],
-])('gives a copy the reported scores, with the features %s: %s', async (features, command) => {
+])('a copy of the adapter reproduces the reported scores, with the CPU features %s: %s', async (features, command) => {
   vi.stubEnv('CLOISTER_CPU_FEATURES', features);
   const { folder, scoresOf } = await setUp();
   const { loss, brier, auroc } = await scoresOf(`${command} --arithmetic int8 --out run`);

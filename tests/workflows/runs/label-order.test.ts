@@ -9,7 +9,7 @@ const counts = [
   [1, 1],
 ];
 
-it('refuses an order in which fewer answers are right, and names the better one', () => {
+it('refuses a label order with a lower accuracy, and names the better one', () => {
   expect(() => expectLikeliestOrder({ labels: ['a', 'b'], counts })).toThrow(
     /25\.0% of the rows with the order a, b, but 75\.0% with the order b, a.*--labels/,
   );

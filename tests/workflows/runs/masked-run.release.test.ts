@@ -64,7 +64,7 @@ it.each([
   [true, { style: 'words', version: identifierCheckVersion }, { style: 'padded' }],
   [false, null, undefined],
 ])(
-  'an adapter says how its texts were masked, an earlier one by its run: %s',
+  'an adapter records how its texts were redacted, and an older one takes it from its run: %s',
   async (maskIdentifiers, now, earlier) => {
     const { options, masking, unsay } = await setUp();
     await run(options({ maskIdentifiers }));
@@ -79,7 +79,7 @@ it.each([
   // Other tokens than the run began with, as when the check finds other words.
   ['words', 1],
 ] as const)(
-  'an earlier run goes on with padded masks, and says when its texts read otherwise: %s',
+  'an earlier run resumes with padded redaction, and warns if its texts have changed: %s',
   async (maskStyle, told) => {
     const { out, options, masking, unsay } = await setUp();
     await run({ ...options({ maskIdentifiers: true }), maskStyle }, 12);

@@ -16,7 +16,7 @@ watch.end();
 console.log(JSON.stringify({ before, after, last: taken.at(-1), resident: process.resourceUsage().maxRSS * 1024 }));
 `;
 
-it('counts what was taken while it watched, and no more than is resident', () => {
+it('measures the memory allocated while it watches, and no more than is resident', () => {
   const printed = execFileSync(process.execPath, ['--input-type=module', '--eval', program], { encoding: 'utf8' });
   const { before, after, resident } = printedSchema.parse(JSON.parse(printed));
   expect(after - before).toBeGreaterThan(80_000_000);
@@ -39,7 +39,7 @@ watch.end();
 console.log(JSON.stringify({ before, after, resident: process.resourceUsage().maxRSS * 1024 }));
 `;
 
-it.runIf(hasProcFolder)('counts what the processes took that a run started', () => {
+it.runIf(hasProcFolder)('includes the memory of a run’s child processes', () => {
   const printed = execFileSync(process.execPath, ['--input-type=module', '--eval', withChild], { encoding: 'utf8' });
   const { before, after } = printedSchema.parse(JSON.parse(printed));
   expect(after - before).toBeGreaterThan(100_000_000);

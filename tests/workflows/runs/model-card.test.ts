@@ -49,7 +49,7 @@ it.each([
   expect(cardOf(content, [training({ unit })], { hasWords: true })).toContain(`that occur in ${words}`);
 });
 
-it('keeps the names in a foreign record from adding markup', () => {
+it('escapes markup in the names of an imported training record', () => {
   const lineage = [training({ from: '<b>x</b>\n## Privacy' }), unknownTraining] as const;
   expect(cardOf(content, lineage)).toContain(String.raw`Started from \<b\>x\</b\> ## Privacy:`);
 });

@@ -15,7 +15,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { openGolden } from '../../support/golden-models.ts';
 import { serverArithmetics } from '../../../src-enclave/workflows/runs/compute/server-engine.ts';
 
-it('8 bits are for models that bear to be rounded, and not for one with a few huge numbers in each row', async () => {
+it('chooses int8 for a model that tolerates quantisation, but not for one with outlier activations', async () => {
   const storeRoot = temporaryFolder();
   const choice = { storeRoot, threads: 1, engine: 'onnx', arithmetic: 'auto' } as const;
   vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni');
@@ -38,7 +38,7 @@ it('8 bits are for models that bear to be rounded, and not for one with a few hu
   }
 });
 
-it('16 bits are for a model of any size, and come first for one that is held in groups', async () => {
+it('allows int16 for a model of any size, and prefers it for group-quantised weights', async () => {
   const place = { storeRoot: temporaryFolder(), threads: 1 };
   vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni');
   const builtIn = await openNamedModel(place.storeRoot, 'minilm-med');

@@ -17,7 +17,7 @@ it('an adapter that does not say which model it belongs to is never tried on ano
   });
 });
 
-it('a head that was trained alone finds the model under it', async () => {
+it('a head-only adapter finds its base model', async () => {
   const storeRoot = temporaryFolder();
   const [data, out] = [join(storeRoot, 'notes.csv'), join(storeRoot, 'run')];
   writeFileSync(data, ['text,label', ...Array.from({ length: 40 }, (_, row) => `case ${row},${row % 2}`)].join('\n'));

@@ -19,7 +19,7 @@ const work: RunWork = { roundSteps: 100, roundBatches: 20, steadyBatches: 200 };
 const cost: RunCost = { step: 0.1, batch: 0.05, spent: 1 };
 
 describe('the rounds that fit into a budget', () => {
-  it('are as many as are asked for when there is time', () => {
+  it('are as many as requested if there is enough time', () => {
     expect(fittingRounds(work, cost, 4, 1000)).toBe(4);
   });
 
@@ -39,7 +39,7 @@ describe('the rounds that fit into a budget', () => {
   });
 });
 
-it('a simulation with a budget has fewer rounds, says so, keeps to them when it is continued, and is otherwise the run with that many', async () => {
+it('a simulation with a time budget cuts its rounds, warns, keeps them on resume, and equals a run with that many', async () => {
   const folder = temporaryFolder();
   await writeTinyModel(join(folder, 'tiny'));
   const data = writeSmallData(folder, { train: 26, validation: 4, test: 20 });

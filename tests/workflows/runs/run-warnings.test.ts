@@ -26,10 +26,10 @@ function said(change: Partial<RunPlan>, batchSize: number): readonly string[] {
   return warnings.map(({ message }) => message);
 }
 
-describe('few steps', () => {
+describe('the warning about too few steps', () => {
   const federation = plan.federation && { ...plan.federation, hospitals, rounds: 3 };
 
-  it('are told where hospitals train, with what helps', () => {
+  it('is shown with a remedy if the hospitals train', () => {
     // Seven and four in each of three rounds.
     expect(said({ federation }, 16)).toEqual([
       expect.stringMatching(/^Hospitals take 12 to 21 steps each across all rounds.*--batch\.$/),
@@ -41,19 +41,19 @@ describe('few steps', () => {
     expect(said({ federation }, 8)).toEqual([]);
   });
 
-  it('are no matter where the server trains, or without a federation', () => {
+  it('is not shown if the server trains, or without a federation', () => {
     const split = { cut: 3, format: 'fp16', noise: 0 } as const;
     expect(said({ federation: federation && { ...federation, split } }, 16)).toEqual([]);
     expect(said({ federation: null }, 16)).toEqual([]);
   });
 });
 
-it('texts that were cut are told of in one number and many', () => {
+it('the warning about truncated texts has a singular and a plural form', () => {
   expect(truncatedTextsMessage(1, 24, 64)).toBe('1 of 24 texts is longer than 64 tokens and was truncated.');
   expect(truncatedTextsMessage(7, 24, 64)).toBe('7 of 24 texts are longer than 64 tokens and were truncated.');
 });
 
-it('a model that is no better than guessing is told of after its first pass, with what to change', () => {
+it('warns after the first epoch if a model is no better than guessing, and says what to check', () => {
   const measured = (accuracy: number) => earlyWarning({ examples: 200, loss: 0.7, accuracy, commonest: 0.5 });
   expect(measured(0.52)?.message).toMatch(
     /^The model shows no clear sign of learning yet: its accuracy on 200 held-out rows is 52\.0%.* It may still improve\. Check that/,

@@ -22,7 +22,7 @@ describe.each([
     ['another label', [2, 'yes', 0.75, 0.25, 'Slept well.'], false],
     ['another passage', [1, 'yes', 0, 1, 'Fell twice.\nTook 3 tablets.'], false],
     ['the answer of another row', [1, 'no', 0.75, 0.25, 'Slept well.'], false],
-  ])('are compared with %s', (_, cells, isContained) => {
+  ])('saved prediction lines are compared with %s', (_, cells, isContained) => {
     expect(containsLines(saved, writer.line(cells), writer)).toBe(isContained);
   });
 });

@@ -14,7 +14,7 @@ it('times real steps on the texts it is given', async () => {
   expect(probe.adapterBytes).toBeGreaterThan(100_000);
 });
 
-it('says what is missing where no model writes answers', async () => {
+it('reports that no generative model is available for a generation task', async () => {
   const examples = [{ ...example(0), label: null, answer: 'because' }];
   await expect(here()({ task: 'generation', labels: [], examples })).rejects.toThrow(/has no generative model/);
 });

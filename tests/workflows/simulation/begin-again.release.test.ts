@@ -40,7 +40,7 @@ async function run(out: string, learningRate: number, stopAfter = Infinity, isRe
 const warnings = (events: readonly RunEvent[]): readonly string[] =>
   events.flatMap((event) => (event.kind === 'warning' && event.code === 'begun-again' ? [event.message] : []));
 
-it('begins again with a third of the rate where the steps were so long that nothing was learned', async () => {
+it('restarts with a third of the learning rate if it was so high that nothing was learned', async () => {
   const events = await run('whole', 3);
   expect(warnings(events)).toEqual([
     'After 100 steps, the model has learned only how common each label is. Training restarts with a third of the learning rate.',
@@ -59,7 +59,7 @@ it('begins again with a third of the rate where the steps were so long that noth
   expect(recordedEvents(join(folder, 'stopped'))).toEqual(recordedEvents(join(folder, 'whole')));
 });
 
-it('begins again where the loss is no longer a number, and ends when that does not help', async () => {
+it('restarts once if the loss is not finite, and fails if that does not help', async () => {
   await expect(run('diverged', 1e38)).rejects.toMatchObject({ code: 'engine-failed' });
   const said = recordedEvents(join(folder, 'diverged')).filter((event) =>
     JSON.stringify(event).includes('begun-again'),

@@ -35,12 +35,12 @@ async function workplace(): Promise<string> {
 it.each([
   ['train', /Linear stage \(kept\).*\n *Adapter alone \(discarded\) +\d/],
   ['train --folds 2', /Adapter alone \(discarded; not cross-validated\) +\d/],
-])('%s shows it', async (command, shown) => {
+])('%s shows the discarded adapter’s score', async (command, shown) => {
   expect(closingTable(resultOf(await runHere(`${command} ${flags}`.split(' '), await workplace())))).toMatch(shown);
 });
 
 it.each(['--together steps', '--together rounds', '--method split'])(
-  'simulate %s scores it alike with and without a server',
+  'simulate %s gives the discarded adapter the same score with and without a server',
   async (mode) => {
     const folder = await workplace();
     const line = `${flags} ${mode} --hospitals 2 --rounds 2 --partition iid`;
@@ -60,7 +60,7 @@ it.each(['--together steps', '--together rounds', '--method split'])(
 );
 
 it.each(['--together steps', '--method split'])(
-  'simulate %s reads it from an encrypted server folder',
+  'simulate %s reads the discarded adapter from an encrypted server folder',
   async (mode) => {
     const folder = await workplace();
     const split = { kind: 'ratio', train: 0.5, validation: 0.25, test: 0.25, seed: 1 } as const;

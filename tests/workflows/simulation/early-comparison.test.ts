@@ -16,7 +16,7 @@ const own = (hospital: string | null, accuracy: number): RunEvent => ({
 });
 const hospitals = [own(null, 0.3), own('ash', 0.8), own('birch', 0.9)];
 
-it('is told with both figures and what to do', () => {
+it('warns with both scores and a remedy if the federated model is worse than the local-only ones', () => {
   const said = worseThanLocalOnly(metrics(0.5), hospitals)?.message;
   expect(said).toContain('is 50.0%, compared with their mean of 85.0%');
   expect(said).toContain('--mode steps');
@@ -26,4 +26,4 @@ it.each([
   ['the average is as good', metrics(0.84), hospitals],
   ['a handful of rows says nothing', metrics(0.5, 10), hospitals],
   ['hospitals have no models of their own', metrics(0.5), [own(null, 0.3)]],
-])('is not where %s', (_, shared, events) => expect(worseThanLocalOnly(shared, events)).toBeNull());
+])('does not warn if %s', (_, shared, events) => expect(worseThanLocalOnly(shared, events)).toBeNull());

@@ -50,7 +50,7 @@ describe('train with a patience', () => {
     expect(resultOf(evaluated).test?.loss).toBe(validations().at(-2)?.loss);
   });
 
-  it('is continued after a kill as if nothing had happened', async () => {
+  it('resumes after a kill with the same result as an uninterrupted run', async () => {
     await runCli(['train', ...data, ...settings, '--out', 'killed'], {
       folder,
       stopAt: { signal: 'SIGKILL', event: (event) => event.kind === 'step' && event.step === 4 },

@@ -16,7 +16,7 @@ import { plannedRecipe } from '../../../src-enclave/common/schemas/results/run-e
 const folder = mkdtempSync(join(tmpdir(), 'cloister-front-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('trains behind the cut as if the whole model were computed in every step', async () => {
+it('training on cached hidden states gives the same losses as computing the whole model in every step', async () => {
   writeSmallData(folder, { train: 24, validation: 4, test: 8 });
   const files = { data: join(folder, 'data.csv'), split: join(folder, 'split.json'), out: join(folder, 'run') };
   const columns = { task: 'pair', text: 'chq', pair: 'faq', label: 'entails' };

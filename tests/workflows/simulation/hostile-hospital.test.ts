@@ -155,7 +155,7 @@ const inconspicuous = ['zero', 'reversed', 'wrong labels'];
 const publicData = join(import.meta.dirname, '../../../../shared/data');
 
 describe.runIf(isSoak)('one malicious hospital of eight costs at most 2 points', () => {
-  it.runIf(existsSync(publicData))('in synchronous training on RQE, where the public sets are there', async () => {
+  it.runIf(existsSync(publicData))('in synchronous training on RQE, if the public datasets are available', async () => {
     const { train, val, test } = JSON.parse(readFileSync(join(publicData, 'splits.json'), 'utf8')).rqe;
     const split = join(temporaryFolder(), 'split.json');
     writeFileSync(split, JSON.stringify({ train, val, test }));

@@ -34,8 +34,8 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('a federation of one hospital and one round, with a learning rate of one’s own', () => {
-  it('is the centralised training, bit for bit', () => {
+describe('a federation of one hospital and one round, with an explicit learning rate', () => {
+  it('equals centralised training, bit for bit', () => {
     const result = resultOf(end);
     expect(stepsOf('federated')).toHaveLength(8);
     expect(stepsOf('federated')).toEqual(stepsOf('centralised'));
@@ -83,7 +83,7 @@ describe('evaluate', () => {
 });
 
 describe('the events of a run with --json', () => {
-  it('begin with the plan and end with a result of fractions', () => {
+  it('begin with the plan and end with a result whose metrics are between 0 and 1', () => {
     const result = resultOf(end);
     expect(end.events[0]).toMatchObject({ kind: 'started', resumed: false, plan: { command: 'simulate', seed: 1 } });
     expect(result).toMatchObject({ command: 'simulate', task: 'pair', out: 'one' });

@@ -32,19 +32,19 @@ async function audited(run: string, ...more: readonly string[]) {
   return found.parse(JSON.parse(lines.at(-1) ?? ''));
 }
 
-it('finds most texts that a model learned by heart', async () => {
+it('a membership attack beats chance on a model that has memorised its texts', async () => {
   const { attacks, allowed } = await audited('by-heart', '--epochs', '60', '--learning-rate', '0.02');
   expect(attacks.loss.right - attacks.loss.error).toBeGreaterThan(0.5);
   expect(allowed).toBeNull();
 });
 
-it('is no better than the noise of a run allows', async () => {
+it('no membership attack exceeds the bound that the run’s differential privacy sets', async () => {
   const { attacks, allowed } = await audited('hidden', '--epochs', '3', '--epsilon', '1');
   expect(allowed).toBeLessThan(0.6);
   for (const { right, error } of Object.values(attacks)) expect(right - 3 * error).toBeLessThan(allowed ?? 0);
 });
 
-it('an attack is judged on texts whose answers it was not told', () => {
+it('an attack is scored on held-out texts', () => {
   const spread = Array.from({ length: 100 }, (_, index) => index);
   expect(
     judgeAttack(

@@ -22,7 +22,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const planOf = (run: string) => planSchema.parse(JSON.parse(readFileSync(join(folder, run, 'plan.json'), 'utf8')));
 
-it('trains with the noise that the wanted ε takes, says what it is worth, and forgets its key', async () => {
+it('trains with the noise that the target ε requires, reports the guarantee, and deletes its noise key', async () => {
   resultOf(await runHere(['train', ...data, ...settings, '--out', 'hidden'], folder));
   const privacy = expectDefined(planOf('hidden').privacy, 'privacy');
   const party = expectDefined(privacy.parties['train'], 'party');
@@ -49,7 +49,7 @@ it('counts a person once, however many rows there are', async () => {
   expect(planOf('people').privacy).toMatchObject({ isByPerson: true, parties: { train: { people: 10 } } });
 });
 
-it('knows whose texts are whose behind a cut', async () => {
+it('limits the rows per person also when it trains on cached hidden states (--cut)', async () => {
   const flags = '--person patient --epsilon 3 --batch 10 --epochs 1 --cut 5 --max-tokens 16 --threads 1 --out cut';
   const rows = Array.from({ length: 40 }, (_, row) => `p${row % 4},${'fever '.repeat(20)},${row % 2}`);
   writeFileSync(join(folder, 'many.csv'), ['patient,note,ward', ...rows].join('\n'));
@@ -64,7 +64,7 @@ it('knows whose texts are whose behind a cut', async () => {
   expect(events.flatMap((event) => (event.kind === 'step' ? [event.tokens] : []))).toEqual([4 * 4 * 16]);
 });
 
-it('is evaluated on the rows that it was tested on', async () => {
+it('evaluate uses the same test rows as the training run', async () => {
   const own = [...data.slice(0, data.indexOf('--split')), '--split', '0.6'];
   const trained = await runHere(['train', ...own, ...settings, '--out', 'ratio'], folder);
   expect(trained.events).toContainEqual(expect.objectContaining({ note: { code: 'labels-outside-noise', args: {} } }));
@@ -72,7 +72,7 @@ it('is evaluated on the rows that it was tested on', async () => {
   expect(evaluated.test?.loss).toBeCloseTo(resultOf(trained).test?.loss ?? 0, 5);
 });
 
-it('refuses what would tell of single people', async () => {
+it('refuses options that would break differential privacy', async () => {
   const refusal = async (...flags: readonly string[]) =>
     refusalOf(await runHere(['train', ...data, ...settings, ...flags], folder), 'option-invalid');
   expect(await refusal('--patience', '1')).toMatch(/--patience cannot be combined with --epsilon/);
@@ -81,7 +81,7 @@ it('refuses what would tell of single people', async () => {
   );
 });
 
-it('hides the people of each hospital of a simulation', async () => {
+it('applies differential privacy at each hospital of a simulation', async () => {
   const flags = '--epsilon 8 --adapter head --hospitals 2 --rounds 2 --partition iid --max-tokens 32 --threads 1';
   const end = await runHere(
     ['simulate', ...data, ...flags.split(' '), '--epochs', '1', '--person', 'patient', '--out', 'hospitals'],

@@ -109,7 +109,7 @@ it.each([
   [false, []],
   [true, ['After 100 steps']],
 ])(
-  'takes the summed loss of many labels for a collapse only in a run of release 0.3.0 (%s)',
+  'treats the summed loss of many labels as a collapse only in a run of release 0.3.0 (%s)',
   async (isEarlier, restarts) => {
     const out = join(root, `codes-${isEarlier}`);
     await eventsOf(

@@ -21,8 +21,8 @@ async function lineOf(id: string, folder: string, write?: (folder: string) => Pr
 
 const systemError = (code: string) => Object.assign(new Error('of the system'), { code });
 
-describe('the folder', () => {
-  it('that can be written to is left as it was', async () => {
+describe('the folder check', () => {
+  it('leaves a writable folder unchanged', async () => {
     const folder = temporaryFolder();
     expect(await lineOf('folder', folder)).toMatchObject({ state: 'ok', fix: null });
     expect(await lineOf('disk', folder)).toMatchObject({
@@ -32,14 +32,14 @@ describe('the folder', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('that does not exist is not made', async () => {
+  it('does not create a missing folder', async () => {
     const folder = join(temporaryFolder(), 'deep', 'state');
     expect((await lineOf('folder', folder)).found).toContain('does not exist yet, but can be created');
     expect((await checkSecondProgram(folder)).found).toContain('it is not in use');
     expect(existsSync(folder)).toBe(false);
   });
 
-  it.runIf(areModesEnforced)('that is read-only has failed, and says for whom', async () => {
+  it.runIf(areModesEnforced)('fails for a read-only folder, and asks for write access', async () => {
     const folder = temporaryFolder();
     chmodSync(folder, 0o500);
     const { state, found, fix } = await lineOf('folder', folder);
@@ -51,14 +51,14 @@ describe('the folder', () => {
     expect((await checkSecondProgram(folder)).state).toBe('not-checked');
   });
 
-  it.runIf(hasProcFolder)('in which even an administrator cannot write has failed', async () => {
+  it.runIf(hasProcFolder)('fails for a folder that even an administrator cannot write to', async () => {
     const { state, found, fix } = await lineOf('folder', '/proc/self');
     expect(state).toBe('failed');
     expect(found).toMatch(/^\/proc\/self is not writable/);
     expect(fix).toContain('CLOISTER_HOME');
   });
 
-  it('that is a file, or lies in one, has failed', async () => {
+  it('fails for a path that is a file or lies below one', async () => {
     const file = join(temporaryFolder(), 'state');
     writeFileSync(file, '');
     expect((await lineOf('folder', file)).found).toBe(`${file} is a file, not a folder.`);
@@ -70,18 +70,18 @@ describe('the folder', () => {
     ['EDQUOT', 'disk quota is exceeded', 'raise the disk quota'],
     ['EROFS', 'mounted read-only', 'read-write'],
     ['EIO', 'is not writable (EIO)', 'check the disk'],
-  ])('on which writing ends with %s has failed in its own words', async (code, found, fix) => {
+  ])('fails with a specific message if writing ends with %s', async (code, found, fix) => {
     const line = await lineOf('folder', temporaryFolder(), () => Promise.reject(systemError(code)));
     expect(line.state).toBe('failed');
     expect(line.found).toContain(found);
     expect(line.fix).toContain(fix);
   });
 
-  it('on a disk with little room is a caution, with too little it has failed', () => {
+  it('warns if disk space is low, and fails if it is too low', () => {
     expect([5e9, 1e9, 1e8].map(diskState)).toEqual(['ok', 'caution', 'failed']);
   });
 
-  it('that another Cloister uses is named, also that of a study in it', async () => {
+  it('names a study folder that another instance of Cloister is using', async () => {
     const root = temporaryFolder();
     const study = join(root, 'studies', 'rqe-ash');
     mkdirSync(study, { recursive: true });
@@ -94,15 +94,15 @@ describe('the folder', () => {
   });
 });
 
-describe('the keys', () => {
-  it('are never said to be in a keystore', async () => {
+describe('the key check', () => {
+  it('warns that no system keystore is used', async () => {
     const { state, found, fix } = await lineOf('keystore', temporaryFolder());
     expect(state).toBe('caution');
     expect(found).toContain('No system keystore is used');
     expect(fix).toContain("encrypt this computer's disk");
   });
 
-  it.runIf(hasFileModes)('that others can read have failed, by name', async () => {
+  it.runIf(hasFileModes)('fails for a key that other users can read, and names the file', async () => {
     const root = temporaryFolder();
     const study = join(root, 'studies', 'rqe-ash');
     mkdirSync(study, { recursive: true });
@@ -118,7 +118,7 @@ describe('the keys', () => {
   });
 });
 
-describe('the machine', () => {
+describe('the machine check', () => {
   const facts = {
     processor: { state: 'ok', cores: 8, model: 'A processor', avx2: 'yes' },
     memory: { state: 'ok', freeBytes: 8e9, totalBytes: 16e9 },
@@ -126,7 +126,7 @@ describe('the machine', () => {
   } as const;
   const engine = () => Promise.resolve({ name: 'an engine', agrees: true });
 
-  it('of this test computes right', async () => {
+  it('passes the cryptography and engine tests on this machine', async () => {
     const checks = await checkMachine(async () => {
       const real = createExecutor(plainComputing, noWeights, 1);
       return { name: real.name, agrees: await agreesWithReference(real) };
@@ -145,7 +145,7 @@ describe('the machine', () => {
     expect(processor?.found).toContain('64 cores, with AVX2. The memory limits the default number of threads to 9,');
   });
 
-  it('that is weak is a caution with numbers', async () => {
+  it('warns of a weak machine, and gives its cores and memory', async () => {
     const [processor, memory] = await checkMachine(engine, {
       ...facts,
       processor: { state: 'caution', cores: 1, model: '', avx2: 'no' },
@@ -156,7 +156,7 @@ describe('the machine', () => {
     expect(memory).toMatchObject({ state: 'caution', found: 'Only 1.0 GB of 2.0 GB is free.' });
   });
 
-  it('with broken cryptography or a broken engine has failed', async () => {
+  it('fails if a cryptographic primitive or the engine is broken', async () => {
     const [, , primitives, wrong] = await checkMachine(() => Promise.resolve({ name: 'an engine', agrees: false }), {
       ...facts,
       brokenPrimitives: ['X25519'],
@@ -167,7 +167,7 @@ describe('the machine', () => {
     expect(none).toMatchObject({ state: 'failed', found: 'The compute engine failed to run (ERR_DLOPEN_FAILED).' });
   });
 
-  it('takes an engine with other numbers for one that does not agree', async () => {
+  it('detects an engine whose gradients differ from the reference', async () => {
     class Off extends ReferenceExecutor {
       override async compile(...program: Parameters<ReferenceExecutor['compile']>) {
         const compiled = await super.compile(...program);
@@ -185,10 +185,10 @@ describe('the machine', () => {
   });
 });
 
-describe('a check that breaks', () => {
+describe('a check that throws', () => {
   const texts: CheckTexts = { id: 'disk', title: 'Disk', why: 'Because.' };
 
-  it('says that it could not be made, by a code and no message', async () => {
+  it('is reported as not checked, with the error’s code but not its message', async () => {
     const check = await makeCheck(texts, () => Promise.reject(new Failure('run-invalid', 'a secret')));
     expect(check).toMatchObject({ state: 'not-checked', found: 'This check could not be run (run-invalid).' });
     expect((await makeCheck(texts, () => Promise.reject(new TypeError('a secret')))).found).toContain('(TypeError)');

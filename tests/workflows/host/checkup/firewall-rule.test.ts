@@ -55,14 +55,17 @@ it.each([
   expect(found(keys)).toBe(wanted);
 });
 
-it.each(['set', 'not-applied', 'none'] as const)('a rule that is %s is never called proved', (firewall) => {
-  expect(confinementLine({ ...unconfined, firewall })).toMatchObject({
-    verdict: 'caution',
-    cause: `firewall-${firewall}`,
-  });
-});
+it.each(['set', 'not-applied', 'none'] as const)(
+  'a rule that is %s gets the verdict "caution", never "proved"',
+  (firewall) => {
+    expect(confinementLine({ ...unconfined, firewall })).toMatchObject({
+      verdict: 'caution',
+      cause: `firewall-${firewall}`,
+    });
+  },
+);
 
-it('where confinement is required, only a rule that is set will do', () => {
+it('if confinement is required, only an active rule passes', () => {
   const required = { ...unconfined, obstacle: 'system', isRequired: true } as const;
   expectConfined({ ...required, firewall: 'set' });
   expect(confinementLine({ ...required, firewall: 'set' }).cause).toBe('firewall-set');

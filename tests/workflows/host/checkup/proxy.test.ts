@@ -5,8 +5,8 @@ import { setProxies, withListedCause } from './servers.ts';
 const server = new URL('https://study.example.org:7443');
 const lookUp = async (to: URL | null) => withListedCause(await checkProxy(to));
 
-describe('the proxy', () => {
-  it('is none when no variable is set', async () => {
+describe('the proxy check', () => {
+  it('finds no proxy if no variable is set', async () => {
     setProxies({});
     expect(await lookUp(server)).toMatchObject({
       state: 'ok',
@@ -15,7 +15,7 @@ describe('the proxy', () => {
     });
   });
 
-  it('is named by the variable that applies, without its credentials', async () => {
+  it('names the proxy and the variable that applies, without its credentials', async () => {
     setProxies({ HTTPS_PROXY: 'http://anna:s3cret%40x@proxy.ash.example:3128', HTTP_PROXY: 'http://other.example:1' });
     const check = await lookUp(server);
     expect(check.state).toBe('ok');
@@ -25,19 +25,19 @@ describe('the proxy', () => {
     expect(JSON.stringify(check)).not.toMatch(/anna|s3cret/);
   });
 
-  it('is that of HTTP for an address without TLS, and ALL_PROXY where no other is set', () => {
+  it('uses HTTP_PROXY for an address without TLS, and falls back to ALL_PROXY', () => {
     setProxies({ HTTPS_PROXY: 'http://one.example:1', HTTP_PROXY: 'http://two.example:2' });
     expect(proxyFor(new URL('http://study.example.org'))).toMatchObject({ shown: 'http://two.example:2' });
     setProxies({ ALL_PROXY: 'http://three.example:3' });
     expect(proxyFor(server)).toMatchObject({ variable: 'ALL_PROXY', shown: 'http://three.example:3' });
   });
 
-  it('is passed by for what NO_PROXY excludes', async () => {
+  it('reports that NO_PROXY excludes the server', async () => {
     setProxies({ HTTPS_PROXY: 'http://proxy.ash.example:3128', NO_PROXY: 'localhost,.example.org' });
     expect((await lookUp(server)).found).toContain('NO_PROXY excludes study.example.org');
   });
 
-  it('of SOCKS, or no address at all, has failed, and says what to set', async () => {
+  it('fails for a SOCKS proxy or an invalid address, and says what to set', async () => {
     for (const [value, words] of [
       ['socks5://proxy.ash.example:1080', 'not an HTTP proxy'],
       ['http://', 'not a valid proxy address'],
@@ -52,14 +52,14 @@ describe('the proxy', () => {
     }
   });
 
-  it('without a scheme would be spoken to with TLS: it is said how to write it', async () => {
+  it('warns of an address without a scheme, and shows the correct form', async () => {
     setProxies({ HTTPS_PROXY: 'proxy.ash.example:3128' });
     const { state, fix } = await lookUp(server);
     expect(state).toBe('caution');
     expect(fix).toMatch(/scheme in HTTPS_PROXY.* http:\/\/proxy\.ash\.example:3128/);
   });
 
-  it('with ranges in NO_PROXY is a caution, since they have no effect', async () => {
+  it('warns of IP ranges in NO_PROXY, which have no effect', async () => {
     setProxies({ HTTPS_PROXY: 'http://proxy.ash.example:3128', NO_PROXY: '10.0.0.0/8' });
     expect(await lookUp(new URL('https://10.1.2.3:7443'))).toMatchObject({
       state: 'caution',
@@ -67,7 +67,7 @@ describe('the proxy', () => {
     });
   });
 
-  it('of two spellings that differ is the lower one, and it is said', async ({ skip }) => {
+  it('uses the lower-case variable if both spellings are set and differ, and warns', async ({ skip }) => {
     setProxies({ https_proxy: 'http://one.example:1', HTTPS_PROXY: 'http://two.example:2' });
     skip(process.env['https_proxy'] === process.env['HTTPS_PROXY'], 'This system ignores the case of variable names.');
     const { state, found } = await lookUp(server);
@@ -75,7 +75,7 @@ describe('the proxy', () => {
     expect(found).toMatch(/https_proxy and HTTPS_PROXY have different values.*\(http:\/\/one\.example:1\)/);
   });
 
-  it('is not checked without a server, and the variables that are set are named', async () => {
+  it('is skipped without a server, but names the variables that are set', async () => {
     setProxies({ HTTPS_PROXY: 'http://anna:s3cret@proxy.ash.example:3128' });
     const { state, found } = await lookUp(null);
     expect(state).toBe('not-checked');

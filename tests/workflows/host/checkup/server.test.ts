@@ -43,7 +43,7 @@ const answer =
     void response.writeHead(status).end(body);
 
 describe('an address', () => {
-  it('of a WebSocket is that of its port; what it carries besides is dropped', () => {
+  it('of a WebSocket becomes its HTTP origin, without credentials or path', () => {
     expect(readServer('wss://anna:s3cret@study.example.org:7443/x').origin).toBe('https://study.example.org:7443');
     expect(readServer('ws://127.0.0.1:80').href).toBe('http://127.0.0.1/');
   });
@@ -54,7 +54,7 @@ describe('an address', () => {
 });
 
 describe('a server', () => {
-  it('that is well is reached directly', async () => {
+  it('that is healthy is reached directly', async () => {
     setProxies({});
     const { server, tls, clock } = await visit(`ws://127.0.0.1:${await startHttp(healthy())}`);
     expect(server).toMatchObject({ state: 'ok', fix: null });
@@ -63,7 +63,7 @@ describe('a server', () => {
     expect(clock).toMatchObject({ state: 'ok', fix: null });
   });
 
-  it('behind something that does not pass a WebSocket on cannot be used by a study, and says what to ask for', async () => {
+  it('fails the check if the WebSocket upgrade is blocked, and the fix names the headers to allow', async () => {
     setProxies({});
     const { server } = await visit(`ws://127.0.0.1:${await startHttp(healthy(), false)}`);
     expect(server).toMatchObject({
@@ -73,14 +73,14 @@ describe('a server', () => {
     });
   });
 
-  it('whose disk is full is told as such', async () => {
+  it('whose disk is full is reported as unable to save', async () => {
     setProxies({});
     const body = JSON.stringify({ product: 'cloister', version: '1.0.0', status: 'cannot-save', cause: 'disk-full' });
     const { server } = await visit(`ws://127.0.0.1:${await startHttp(answer(503, body))}`);
     expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('cannot save its state') });
   });
 
-  it('that does not run is named with its port, and the firewall is asked for', async () => {
+  it('that refuses the connection is named with its port, and the fix suggests a firewall rule', async () => {
     setProxies({});
     const port = await refusingPort();
     const { server, clock } = await visit(`ws://127.0.0.1:${port}`);
@@ -92,7 +92,7 @@ describe('a server', () => {
     expect(clock.state).toBe('not-checked');
   });
 
-  it('that says nothing is given up', async () => {
+  it('that does not respond times out', async () => {
     setProxies({});
     const { server } = await visit(`ws://127.0.0.1:${await startSilent()}`, 50);
     expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('does not respond (TIMEOUT)') });
@@ -101,7 +101,7 @@ describe('a server', () => {
     expect(overTls.tls.state).toBe('not-checked');
   });
 
-  it('without TLS where the address says TLS, and the other way round, is told', async () => {
+  it('fails the check if it uses TLS and its address does not, or the reverse', async () => {
     setProxies({});
     const plain = await visit(`wss://127.0.0.1:${await startHttp(healthy())}`);
     expect(plain.server).toMatchObject({ state: 'failed', fix: expect.stringContaining('ws:// does not') });
@@ -122,7 +122,7 @@ describe('a server', () => {
       'caution',
       'not from a Cloister server',
     ],
-  ])('that answers %s is not taken for one that is well', async (_how, status, body, state, words) => {
+  ])('that answers %s is not reported as healthy', async (_how, status, body, state, words) => {
     setProxies({});
     const { server } = await visit(`ws://127.0.0.1:${await startHttp(answer(status, body))}`);
     expect(server.state).toBe(state);
@@ -148,7 +148,7 @@ describe('the clock', () => {
     );
   });
 
-  it('of a server that does not tell is not checked', async () => {
+  it('of a server that sends no Date header is not checked', async () => {
     setProxies({});
     const port = await startHttp((_request, response) => {
       response.sendDate = false;
@@ -162,7 +162,7 @@ describe('the clock', () => {
 });
 
 describe('TLS', () => {
-  it('signed by an authority that nobody knows has failed, names it and says what to set; the clock is still read', async () => {
+  it('fails for an unknown certificate authority, names it and says what to set; the clock is still checked', async () => {
     setProxies({});
     vi.stubEnv('NODE_EXTRA_CA_CERTS', undefined);
     const { server, tls, clock } = await visit(`wss://localhost:${await startTls('server.pem', healthy())}`);
@@ -175,14 +175,14 @@ describe('TLS', () => {
     expect(clock.state).toBe('ok');
   });
 
-  it('with extra authorities in a file that is not there says so', async () => {
+  it('reports that the file in NODE_EXTRA_CA_CERTS cannot be read', async () => {
     setProxies({});
     vi.stubEnv('NODE_EXTRA_CA_CERTS', tlsFile('missing.pem'));
     const { tls } = await visit(`wss://localhost:${await startTls('server.pem', healthy())}`);
     expect(tls.found).toContain('NODE_EXTRA_CA_CERTS cannot be read');
   });
 
-  it('of a public authority is fine, and nobody re-signs', async () => {
+  it('passes with a public certificate authority, and reports no sign of TLS inspection', async () => {
     const [root = ''] = rootCertificates;
     const tls = factsOfCertificate(new X509Certificate(root), null);
     expect(tls.isPublic).toBe(true);
@@ -197,7 +197,7 @@ describe('TLS', () => {
     ['CERT_HAS_EXPIRED', 'expired on Jan  1 00:00:00 2021 GMT', 'check this computer’s clock first'],
     ['CERT_NOT_YET_VALID', 'probably behind', 'time server'],
     ['ERR_TLS_CERT_ALTNAME_INVALID', 'for a different host name', 'address in the invitation'],
-  ])('refused with %s is told apart', async (code, words, fix) => {
+  ])('gives a specific message and fix for %s', async (code, words, fix) => {
     const tls = factsOfCertificate(new X509Certificate(readFileSync(tlsFile('expired.pem'))), code);
     const made = { kind: 'answered', status: 200, body: '', date: null, atMs: 0, tls, webSocket: null } as const;
     const check = withListedCause(await checkTls(new URL('https://study.example.org'), made));
@@ -207,8 +207,8 @@ describe('TLS', () => {
   });
 });
 
-describe('a proxy on the way', () => {
-  it('is used for both kinds of address, with its credentials, which nothing shows', async () => {
+describe('a proxy', () => {
+  it('is used for ws:// and wss://, with credentials that never appear in the output', async () => {
     const proxy = await startProxy();
     const address = `http://anna:s3cret%40x@127.0.0.1:${proxy.port}`;
     setProxies({ HTTPS_PROXY: address, HTTP_PROXY: address });
@@ -239,7 +239,7 @@ describe('a proxy on the way', () => {
       /allow CONNECT requests from this computer to study\.example\.org:7443/,
     ],
     ['503 Service Unavailable', /could not connect to .* \(503\)/, /can resolve and reach/],
-  ])('that answers %j is told apart', async (refusal, found, fix) => {
+  ])('that answers %j gets a specific message and fix', async (refusal, found, fix) => {
     const proxy = await startProxy(refusal);
     setProxies({ HTTPS_PROXY: `http://anna:s3cret@127.0.0.1:${proxy.port}` });
     const { server, tls } = await visit('wss://study.example.org:7443');
@@ -250,7 +250,7 @@ describe('a proxy on the way', () => {
     expect(tls.state).toBe('not-checked');
   });
 
-  it('that does not run, or is no proxy, is told from a server that does not run', async () => {
+  it('that is down, or is not an HTTP proxy, is distinguished from a server that is down', async () => {
     const port = await refusingPort();
     setProxies({ HTTPS_PROXY: `http://127.0.0.1:${port}` });
     const { server } = await visit('wss://study.example.org:7443');
@@ -262,7 +262,7 @@ describe('a proxy on the way', () => {
   });
 });
 
-it('without a server nothing is asked, and each line says what to give', async () => {
+it('skips every check without a server, and asks for --server', async () => {
   for (const { state, found } of await checkServer(null)) {
     expect(state).toBe('not-checked');
     expect(found).toContain('Pass --server');

@@ -18,15 +18,15 @@ const failing = (code: string, message: RegExp): unknown =>
 
 const bert = ['config.json', 'tokenizer.json', 'model.safetensors'];
 
-describe('of a repository in the format of transformers', () => {
-  it('pytorch_model.bin is taken where there is nothing else', () => {
+describe('in a transformers repository', () => {
+  it('pytorch_model.bin is chosen if there are no other weights', () => {
     const old = ['config.json', 'vocab.txt', 'pytorch_model.bin', 'tf_model.h5'];
     const namesOf = (paths: readonly string[]) => choose(paths).weights.map(({ name }) => name);
     expect(namesOf(old)).toEqual(['pytorch_model.bin']);
     expect(namesOf([...old, 'model.safetensors'])).toEqual(['model.safetensors']);
   });
 
-  it('the model, its tokenizer and its licence are taken, and nothing else', () => {
+  it('only the model, its tokenizer and its licence are chosen', () => {
     const { kind, small, weights } = choose([
       ...bert,
       'tokenizer_config.json',
@@ -67,24 +67,24 @@ describe('of a repository in the format of transformers', () => {
     },
   );
 
-  it.each(['config.json', 'tokenizer.json'])('one without %s is refused', (missing) => {
+  it.each(['config.json', 'tokenizer.json'])('the absence of %s is an error', (missing) => {
     expect(() => choose(bert.filter((path) => path !== missing))).toThrow(
       failing('model-unsupported', new RegExp(`no ${missing}`)),
     );
   });
 
-  it('files of impossible sizes are refused, or left when not needed', () => {
+  it('an implausibly large file is refused, or skipped if it is optional', () => {
     expect(() => choose([...bert.slice(1), file('config.json', 1e9)])).toThrow(failing('hub-invalid', /1\.0 GB/));
     expect(choose([...bert, file('README.md', 1e9)]).small.map(({ name }) => name)).not.toContain('README.md');
   });
 });
 
-describe('of a repository with GGUF files', () => {
-  it('the only one is taken', () => {
+describe('in a repository with GGUF files', () => {
+  it('a single file is chosen automatically', () => {
     expect(choose(['README.md', 'a (1).Q4_0.gguf'])).toMatchObject({ kind: 'gguf', weights: [{ name: 'model.gguf' }] });
   });
 
-  it('one of several has to be named', () => {
+  it('the user must choose if there are several', () => {
     expect(() => choose(['a.Q4_0.gguf', 'q8/a.Q8_0.gguf'])).toThrow(
       failing('option-invalid', /2 GGUF files.*: a\.Q4_0\.gguf, q8\/a\.Q8_0\.gguf\./),
     );
@@ -97,12 +97,12 @@ describe('of a repository with GGUF files', () => {
     expect(() => choose(bert, 'model.safetensors')).toThrow(failing('option-invalid', /Only GGUF/));
   });
 
-  it('long lists are cut', () => {
+  it('a long list of files is truncated in the error', () => {
     const many = Array.from({ length: 45 }, (_, i) => `m${i}.gguf`);
     expect(() => choose(many)).toThrow(failing('option-invalid', /m29\.gguf and 15 more\.$/));
   });
 
-  it('one in parts is refused', () => {
+  it('a multi-part file is refused', () => {
     expect(() => choose(['a-00001-of-00003.gguf'])).toThrow(failing('model-unsupported', /split into several files/));
   });
 });

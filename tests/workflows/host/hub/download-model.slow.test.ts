@@ -50,13 +50,13 @@ function arrivals() {
 }
 
 describe('a download', () => {
-  it('of a gated model, which is listed with stars for its digests, asks for the licence', async () => {
+  it('of a gated model, whose digests are listed as asterisks, asks the user to accept the licence', async () => {
     const starred = { type: 'file', path: 'model.safetensors', lfs: { oid: '*'.repeat(64), size: 100 } };
     const hub = await startTestHub(files, { listing: [starred] });
     await expect(download(hub, temporaryFolder())).rejects.toEqual(failing('hub-forbidden', /must accept its licence/));
   });
 
-  it('brings the whole model of the commit, with its digests checked', async () => {
+  it('fetches the whole model at the commit, and checks its digests', async () => {
     const hub = await startTestHub(files);
     const folder = join(temporaryFolder(), 'new', 'one');
     const steps: HubProgress[] = [];
@@ -110,7 +110,7 @@ describe('a download', () => {
     expect(readdirSync(model.path).filter((name) => name.endsWith('.safetensors'))).toEqual([...names]);
   });
 
-  it('asks about configuration and tokenizer before the weights', async () => {
+  it('checks the configuration before it requests the weights', async () => {
     const hub = await startTestHub(files);
     const beforeWeights = (folder: string): void => {
       expect(readFileSync(join(folder, 'config.json'), 'utf8')).toBe(files['config.json']);
@@ -128,7 +128,7 @@ describe('a download', () => {
 });
 
 describe('the token', () => {
-  it('goes to the hub and never to where it redirects', async () => {
+  it('is sent to the hub, and never to a redirect target', async () => {
     const hub = await startTestHub(files, { gatedBy: 'hf_secret' });
     await download(hub, temporaryFolder(), { token: 'hf_secret' });
     const sent = (at: string) =>
@@ -138,7 +138,7 @@ describe('the token', () => {
     for (const { path } of hub.requests) expect(path).not.toContain('secret');
   });
 
-  it('that is none is refused without being repeated', async () => {
+  it('is refused if it is malformed, and is not quoted in the error', async () => {
     const hub = await startTestHub(files);
     const error: unknown = await download(hub, temporaryFolder(), { token: 'my secret\n' }).catch((thrown) => thrown);
     expect(error).toEqual(failing('option-invalid', /token/));
@@ -148,7 +148,7 @@ describe('the token', () => {
   it.each([
     [null, /must accept its licence.*http.*org\/name and provide an access token/],
     ['hf_other', /with the account that owns the access token/],
-  ])('%j that opens nothing says what to do', async (token, message) => {
+  ])('%j without access gives an error that says what to do', async (token, message) => {
     const hub = await startTestHub(files, { gatedBy: 'hf_secret' });
     const error: unknown = await download(hub, temporaryFolder(), { token }).catch((thrown) => thrown);
     expect(error).toEqual(failing('hub-forbidden', message));
@@ -156,8 +156,8 @@ describe('the token', () => {
   });
 });
 
-describe('a download that stopped', () => {
-  it('goes on in the middle of a file, of the same commit', async () => {
+describe('an interrupted download', () => {
+  it('resumes in the middle of a file, at the same commit', async () => {
     const hub = await startTestHub(files, { holds: 'model.safetensors' });
     const folder = temporaryFolder();
     const controller = new AbortController();
@@ -180,7 +180,7 @@ describe('a download that stopped', () => {
     expect(existsSync(partOf(folder))).toBe(false);
   });
 
-  it('starts anew when the commit is gone', async () => {
+  it('starts over if the commit no longer exists', async () => {
     const hub = await startTestHub(files);
     const folder = temporaryFolder();
     await download(hub, folder);
@@ -198,7 +198,7 @@ describe('a download that stopped', () => {
     expect(ofWeights(hub)).toHaveLength(3);
   });
 
-  it('keeps what is there when the connection breaks off for good', async () => {
+  it('keeps the partial file if all retries fail', async () => {
     const { seen, onProgress } = arrivals();
     const hub = await startTestHub(files, { cut: { afterBytes: 10_000, times: 12, seen } });
     const folder = temporaryFolder();
@@ -223,14 +223,14 @@ describe('a download that stopped', () => {
   it.each([
     ['ignores ranges', { ignoresRange: true }],
     ['gives weak tags only', { hasWeakTags: true }],
-  ])('ends well with a server that %s', async (_name, overrides) => {
+  ])('completes with a server that %s', async (_name, overrides) => {
     const { seen, onProgress } = arrivals();
     const hub = await startTestHub(files, { ...overrides, cut: { afterBytes: 100_000, times: 1, seen } });
     const model = await download(hub, temporaryFolder(), { onProgress });
     expect(readFileSync(join(model.path, 'model.safetensors')).equals(weights)).toBe(true);
   });
 
-  it('starts a file again that changed under another tag, or whose part is too long', async () => {
+  it('restarts a file whose ETag has changed, or whose partial file is too long', async () => {
     const hub = await startTestHub(files);
     const folder = temporaryFolder();
     await download(hub, folder);
@@ -252,7 +252,7 @@ describe('a download that stopped', () => {
     expect(readFileSync(whole).equals(weights)).toBe(true);
   });
 
-  it('is not fooled by a part with other bytes', async () => {
+  it('detects and deletes a partial file with wrong content', async () => {
     const hub = await startTestHub(files);
     const folder = temporaryFolder();
     await download(hub, folder);
@@ -265,7 +265,7 @@ describe('a download that stopped', () => {
 });
 
 describe('a download is refused:', () => {
-  it.each(['model.safetensors', 'config.json'])('%s with other bytes than listed', async (name) => {
+  it.each(['model.safetensors', 'config.json'])('%s whose content does not match the listing', async (name) => {
     const hub = await startTestHub(files, { corrupts: new Set([name]) });
     const folder = temporaryFolder();
     const mismatch = failing('hub-hash-mismatch', new RegExp(`^${name} does not match`));
@@ -297,7 +297,7 @@ describe('a download is refused:', () => {
     await expect(download(hub, temporaryFolder())).rejects.toMatchObject({ code: 'hub-invalid' });
   });
 
-  it('a listing without end', async () => {
+  it('a listing with too many pages', async () => {
     const hub = await startTestHub(files, {
       pageSize: 1,
       listing: Array.from({ length: 200 }, (_, i) => listingEntry(`f${i}`, 'x')),
@@ -326,7 +326,7 @@ describe('a download is refused:', () => {
     await expect(download(hub, temporaryFolder())).rejects.toThrow(failing('hub-invalid', message));
   });
 
-  it('redirects without end', async () => {
+  it('a redirect loop', async () => {
     const hub = await startTestHub(files, { redirectTo: (path) => `/org/name/resolve/main/${path}` });
     await expect(download(hub, temporaryFolder())).rejects.toThrow(failing('hub-invalid', /too many times/));
     expect(hub.requests.filter(({ path }) => path.includes('/resolve/') && path.endsWith('.safetensors'))).toHaveLength(
@@ -334,7 +334,7 @@ describe('a download is refused:', () => {
     );
   });
 
-  it('too little room, before anything large is asked for', async () => {
+  it('too little disk space, before the weights are requested', async () => {
     const hub = await startTestHub(files);
     const freeBytes = async (): Promise<number> => 10_000_000;
     await expect(download(hub, temporaryFolder(), { freeBytes })).rejects.toThrow(
@@ -366,7 +366,7 @@ describe('a download is refused:', () => {
     );
   });
 
-  it('a certificate that is not trusted, with the way out', async () => {
+  it('an untrusted certificate', async () => {
     const hub = await startTestHub(files);
     const cause = Object.assign(new Error('no'), { code: 'SELF_SIGNED_CERT_IN_CHAIN' });
     const untrusting = async (): Promise<Response> => {
@@ -378,8 +378,8 @@ describe('a download is refused:', () => {
   });
 });
 
-describe('a server that falls silent', () => {
-  it.each(['before it answers', 'in the middle of a body'])('%s is given up', async (when) => {
+describe('a server that stops responding', () => {
+  it.each(['before it answers', 'in the middle of a body'])('%s is abandoned after the timeout', async (when) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     try {
       const silent: HubDownloadOptions['fetch'] = (_url, { signal }) => {

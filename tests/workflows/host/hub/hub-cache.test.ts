@@ -18,7 +18,7 @@ function makeCache(names: readonly string[]): { readonly hub: string; readonly s
   return { hub, snapshot };
 }
 
-it('finds a whole model by branch and by commit, wherever the cache is said to be', async () => {
+it('finds a complete model in HF_HUB_CACHE by branch and by commit', async () => {
   const { hub, snapshot } = makeCache(['config.json', 'tokenizer.json', 'model.safetensors']);
   const found = { path: snapshot, commit };
   expect(await cachedModel({ HF_HUB_CACHE: hub }, id)).toEqual(found);
@@ -27,7 +27,7 @@ it('finds a whole model by branch and by commit, wherever the cache is said to b
   expect(await cachedModel({ HF_HOME: hub }, id)).toBeNull();
 });
 
-it('leaves one that lacks weights or tokenizer, as others load it', async () => {
+it('ignores a cached model that lacks weights or a tokenizer', async () => {
   for (const names of [
     ['config.json', 'tokenizer.json'],
     ['config.json', 'model.safetensors'],
@@ -43,7 +43,7 @@ it('leaves one that lacks weights or tokenizer, as others load it', async () => 
   expect(await cachedModel({ HF_HUB_CACHE: hub }, id)).not.toBeNull();
 });
 
-it('reads the switch as huggingface_hub does', () => {
+it('parses HF_HUB_OFFLINE as huggingface_hub does', () => {
   expect(['1', 'true', 'YES', 'on', '0', '', 'no'].map((value) => isHubOffline({ HF_HUB_OFFLINE: value }))).toEqual([
     true,
     true,

@@ -46,14 +46,14 @@ describe('the name of a model on the hub', () => {
     expect(() => parseHubId(text, publicHub)).toThrow(refused);
   });
 
-  it('is told from a path', () => {
+  it('is distinguished from a path', () => {
     expect(['hf:a/b', 'https://huggingface.co/a/b'].map(isHubId)).toEqual([true, true]);
     expect(['a/b', './hf', 'C:\\models', '/hf:x'].map(isHubId)).toEqual([false, false, false, false]);
   });
 });
 
 describe('a request', () => {
-  it('takes the option before what the address says, and main without either', () => {
+  it('prefers options to the revision and file in the URL, and defaults to main', () => {
     const model = 'https://huggingface.co/org/name/blob/v1/a.Q4_0.gguf';
     expect(checkHubRequest({ model })).toMatchObject({ revision: 'v1', file: 'a.Q4_0.gguf', suggestedName: 'a.Q4_0' });
     expect(checkHubRequest({ model, revision: 'v2', file: 'b.gguf' })).toMatchObject({
@@ -71,17 +71,17 @@ describe('a request', () => {
     expect(checkHubRequest({ model: 'hf:org/name' }).folderName).toBe(names[0]);
   });
 
-  it.each(['', '../x', 'a//b', 'a/../b', 'main ', '-x', 'a/'])('has no revision %j', (revision) => {
+  it.each(['', '../x', 'a//b', 'a/../b', 'main ', '-x', 'a/'])('is refused with the revision %j', (revision) => {
     expect(() => checkHubRequest({ model: 'org/name', revision })).toThrow(refused);
   });
 });
 
 describe('a path in a repository', () => {
-  it.each(['config.json', 'a/b.gguf', '.gitattributes', 'a..b'])('%j stays inside', (path) => {
+  it.each(['config.json', 'a/b.gguf', '.gitattributes', 'a..b'])('%j stays inside the repository', (path) => {
     expect(isInnerPath(path)).toBe(true);
   });
   it.each(['../x', 'a/../x', '/x', 'a//b', 'a/', '.', String.raw`a\b`, 'C:x', 'a\u0000b', 'x'.repeat(2000)])(
-    '%j does not',
+    '%j is refused',
     (path) => {
       expect(isInnerPath(path)).toBe(false);
     },

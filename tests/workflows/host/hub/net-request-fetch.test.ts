@@ -47,7 +47,7 @@ function start(...more: [] | [Parameters<typeof createNetRequestFetch>[1]]) {
 }
 
 describe("Electron's network as fetch", () => {
-  it('sends the request as asked and gives the body as it comes', async () => {
+  it('sends the request as given, and streams the body', async () => {
     const { request, options, answer } = start();
     expect(options).toEqual([
       { url: 'https://hub.example/x', redirect: 'manual', credentials: 'omit', cache: 'no-store' },
@@ -62,7 +62,7 @@ describe("Electron's network as fetch", () => {
     expect(await response.text()).toBe('one two');
   });
 
-  it('gives a redirect as an answer, though the request then ends with an error', async () => {
+  it('returns a redirect as a response, although the request then emits an error', async () => {
     const { request, answer } = start();
     request.emit('redirect', 302, 'GET', 'https://cdn.example/y', { 'x-repo-commit': ['c'] });
     request.emit('error', new Error('Redirect was cancelled'));
@@ -71,7 +71,7 @@ describe("Electron's network as fetch", () => {
     expect(response.headers.get('x-repo-commit')).toBe('c');
   });
 
-  it('gives a proxy its login, once, and a server none', async () => {
+  it('sends credentials to a proxy only once, and never to a server', async () => {
     const { request } = start(async ({ host }) =>
       host === 'proxy.example' ? { name: 'anna', password: 's3cret' } : null,
     );
@@ -96,7 +96,7 @@ describe("Electron's network as fetch", () => {
     await expect(answer).rejects.toThrow('ERR_NAME_NOT_RESOLVED');
   });
 
-  it('is stopped by its signal, before and after the answer', async () => {
+  it('is aborted by its signal, before and after the response arrives', async () => {
     const before = start();
     before.controller.abort(new Error('stop'));
     await expect(before.answer).rejects.toThrow('stop');
@@ -110,7 +110,7 @@ describe("Electron's network as fetch", () => {
     expect(body.destroyed).toBe(true);
   });
 
-  it('lets go of a body that is not read', async () => {
+  it('destroys a body that is cancelled', async () => {
     const { request, answer } = start();
     const body = new FakeResponse();
     request.emit('response', body);

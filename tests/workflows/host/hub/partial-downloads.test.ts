@@ -19,7 +19,7 @@ function makePart(downloads: string, repo: string): string {
   return folder;
 }
 
-it('partial downloads are told with what they take, and can be removed by the name of the model', async () => {
+it('lists partial downloads with their sizes, and removes them by model name', async () => {
   const downloads = temporaryFolder();
   expect(await partialDownloads(join(downloads, 'none'))).toEqual([]);
   makePart(downloads, 'org/first');
@@ -33,7 +33,7 @@ it('partial downloads are told with what they take, and can be removed by the na
   expect((await partialDownloads(downloads)).map(({ repo }) => repo)).toEqual(['org/second']);
 });
 
-it('what can be gone on with is kept after a failure, and what can never be used is not', async () => {
+it('keeps a partial download after a recoverable failure, and deletes it after an unrecoverable one', async () => {
   const folder = makePart(temporaryFolder(), 'org/name');
   await discardIfUnrecoverable(folder, 'hub-offline');
   expect(existsSync(folder)).toBe(true);

@@ -22,7 +22,7 @@ it.each([
   ['a number of seconds', 503, { 'retry-after': '7' }, 7000],
   ['the seconds of a rate limit', 429, { ratelimit: '"resolvers";r=0;t=55' }, 55_000],
   ['nothing', 502, {}, 1000],
-])('waits as a busy hub asks with %s', async (_name, status, headers, expected) => {
+])('takes the retry delay from a busy hub’s response with %s', async (_name, status, headers, expected) => {
   const hub = await startTestHub(files);
   const waits: number[] = [];
   let isBusy = true;
@@ -36,7 +36,7 @@ it.each([
   expect(waits).toEqual([expected]);
 });
 
-it('says which right a fine-grained token lacks, and that a proxy wants a login', async () => {
+it('reports a fine-grained token’s missing permission, and a proxy that requires a login', async () => {
   const hub = await startTestHub(files);
   const message = 'Please enable access to public gated repositories in your fine-grained token settings.';
   const refusing = (status: number) => async () =>
@@ -50,7 +50,7 @@ it('says which right a fine-grained token lacks, and that a proxy wants a login'
 });
 
 it.each(['../evil', '/etc/passwd', 'a/../../b', String.raw`..\evil`, 'runs/2024-05-01T12:00:00_host'])(
-  'leaves %j alone, which no model needs',
+  'skips the listed file %j, which no model needs',
   async (path) => {
     const listing = Object.entries({ ...files, [path]: 'x' }).map((entry) => listingEntry(...entry));
     const hub = await startTestHub(files, { listing });
