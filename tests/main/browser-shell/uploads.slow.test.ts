@@ -309,8 +309,15 @@ test('if no ticket can be issued, the upload is removed and the error reveals no
   expect(stored(uploadsFolder)).toEqual([]);
 });
 
-test('a raw PUT with path traversal and no session is refused', async () => {
-  const { port } = await startTestServer();
-  const head = `Host: 127.0.0.1:${port}\r\nOrigin: http://127.0.0.1:${port}\r\nConnection: close\r\n\r\n`;
-  expect(await sendRaw(port, `PUT /upload/../../x HTTP/1.1\r\n${head}`)).toMatch(/^HTTP\/1\.1 4\d\d /);
+test('a signed-in page cannot upload to a path outside the upload folder', async () => {
+  const { port, signIn, uploadsFolder } = await startTestServer();
+  const page = await signIn();
+  const id = await begun(page, 'gguf', { name: 'a.gguf', sizeBytes: 0 });
+  const head = `Host: 127.0.0.1:${port}\r\nOrigin: http://127.0.0.1:${port}\r\nCookie: ${page.cookie}\r\nContent-Type: application/octet-stream\r\nContent-Length: 0\r\nConnection: close\r\n\r\n`;
+  const put = (path: string) => sendRaw(port, `PUT ${path} HTTP/1.1\r\n${head}`);
+  const before = stored(uploadsFolder);
+  expect(await put('/upload/../../x')).toMatch(/^HTTP\/1\.1 4\d\d /);
+  expect(await put(`/upload/${id}/../../x`)).toMatch(/^HTTP\/1\.1 4\d\d /);
+  expect(stored(uploadsFolder)).toEqual(before);
+  expect(await put(`/upload/${id}/0`)).toMatch(/^HTTP\/1\.1 204 /);
 });
