@@ -40,7 +40,7 @@ describe('the samples', () => {
     ['notes', [400, 64, 176]],
     ['pairs', [800, 200, 600]],
     ['answers', [120, 0, 30]],
-  ] as const)('%s are read whole, and no text that is trained on is held out', async (name, sizes) => {
+  ] as const)('%s are read completely, and no training text is in another set', async (name, sizes) => {
     const { examples, labels, rowsDropped, notes } = await loadSample(name);
     expect(labels).toEqual(samples[name].labels);
     expect([examples.train.length, examples.validation.length, examples.test.length]).toEqual(sizes);

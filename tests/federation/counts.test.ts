@@ -1,4 +1,4 @@
-// Counts that add up over hospitals: their figures are those of all rows in one place.
+// Counts that add up over hospitals: their figures equal those of a centralised evaluation.
 
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
@@ -28,7 +28,7 @@ describe('pooled metrics', () => {
     ['classification', 5, ['accuracy', 'macroF1', 'commonest']],
     ['multi-label', 4, ['microF1', 'macroF1', 'microPrecision', 'microRecall']],
     ['spans', 2, ['microF1', 'macroF1', 'microPrecision', 'microRecall']],
-  ] as const)('of %s with %i labels are those of all rows in one place', (task, size, exact) => {
+  ] as const)('of %s with %i labels equal those of a centralised evaluation', (task, size, exact) => {
     const counted = { task, labels: Array.from({ length: size }, (_, at) => `label ${at}`) };
     const hospitals = [7, 60, 233].map((rows) => madeUpRows(counted, rows, rows));
     const sum = new Uint32Array(testCountsLength(counted));

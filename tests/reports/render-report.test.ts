@@ -210,7 +210,7 @@ describe('renderReport', () => {
       'Hospitals sent 3.6 MB of hidden states',
       'the server trains on the hidden states',
     ],
-  ] as const)('says what hospitals sent where they train so: %j', (how, ...sentences) => {
+  ] as const)('says what hospitals sent in the training mode %j', (how, ...sentences) => {
     const events = simulateEvents().map((event) =>
       event.kind === 'started' && event.plan.federation !== null
         ? { ...event, plan: { ...event.plan, federation: { ...event.plan.federation, ...how } } }

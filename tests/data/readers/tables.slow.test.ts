@@ -27,7 +27,7 @@ describe('tables', () => {
     ['utf-16le', Buffer.from(`\uFEFF${table}`, 'utf16le')],
     ['utf-16be', bigEndian],
     ['windows-1252', windows],
-  ] as const)('finds out the encoding %s, packed or not, and reads it', async (encoding, content) => {
+  ] as const)('detects and reads the encoding %s, with or without gzip', async (encoding, content) => {
     const folder = temporaryFolder();
     for (const path of [write(folder, 'a.csv', content), write(folder, 'a.csv.gz', gzipSync(content))]) {
       expect(await inspectSource(path)).toMatchObject({

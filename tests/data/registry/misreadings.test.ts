@@ -51,12 +51,15 @@ it.each([
   ['csv', 'multi-label', ['E11.9', 'I10'], []],
   ['csv', 'multi-label', ['0', '1', '2', '3', '4', '5'], []],
   ['json-lines', 'pretraining', [], []],
-] as const)('after the second readers, %s for %s with the labels %j may have %j', (kind, task, labels, faults) => {
-  const codes = (readers: number): readonly string[] =>
-    misreadingsOf({ task, labels: [...labels], source: { ...source, kind, readers } }).map(({ code }) => code);
-  expect(codes(2)).toEqual(faults.map((fault) => `misread-${fault}`));
-  expect(codes(readersVersion)).toEqual([]);
-});
+] as const)(
+  'after version 2 of the readers, %s for %s with the labels %j may have the faults %j',
+  (kind, task, labels, faults) => {
+    const codes = (readers: number): readonly string[] =>
+      misreadingsOf({ task, labels: [...labels], source: { ...source, kind, readers } }).map(({ code }) => code);
+    expect(codes(2)).toEqual(faults.map((fault) => `misread-${fault}`));
+    expect(codes(readersVersion)).toEqual([]);
+  },
+);
 
 it.each([
   [20, ['misread-choices']],

@@ -30,7 +30,7 @@ describe('the image of a server', () => {
   it.each([
     ['a federated study', {}],
     ['a split study of the built-in model', { split: { cut: 3, format: 'fp16', noise: 0 } }],
-  ] as const)('holds all that the server of %s needs', async (_, split) => {
+  ] as const)('contains everything that the server of %s needs', async (_, split) => {
     const folder = temporaryFolder();
     const study = await makeStudyOnDisk(folder, {
       hospitals: ['ash', 'birch'],

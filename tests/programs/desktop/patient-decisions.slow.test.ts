@@ -62,7 +62,7 @@ it.each([
   ['malformed', 'opt-out', ['MÜ-100', '1.23E+11'], 39],
   ['matches-nobody', 'opt-out', ['X-1', 'X-2'], 40],
   ['removes-most', 'keep', wardPatients(6), 6],
-] as const)('changes nothing until the doubt %s is confirmed', async (kind, action, lines, left) => {
+] as const)('changes nothing until the warning %s is confirmed', async (kind, action, lines, left) => {
   const { data, withdrawals, listOf, record } = await openHospital();
   const request = await listOf(action, lines);
   const { doubts } = await withdrawals.consider(request);

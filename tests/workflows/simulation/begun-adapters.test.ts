@@ -61,7 +61,7 @@ it.each([
 it.each([
   [{ adapter: 'prompt' }, /--adapter prompt/],
   [{ targets: ['embeddings'] }, /--targets embeddings/],
-] as const)('refuses %j in front of a cut', (change, message) => {
+] as const)('refuses %j in split training', (change, message) => {
   const checkpoint = openGolden('llama_tied');
   const split = { task: 'generation', classes: 0, split: { cut: 1 } } as const;
   expect(() => defineModel(checkpoint, { ...choices, ...change }, split)).toThrow(message);

@@ -24,7 +24,7 @@ it.each([
   [`${together} --together rounds`, 8],
   [`${together} --together steps`, 3],
   [`${together} --method split`, 8],
-] as const)('%s takes the steps of the recipe at ε %i, also when it is stopped and goes on', async (words, epsilon) => {
+] as const)('%s takes the steps of the recipe at ε %i, also when it is stopped and resumed', async (words, epsilon) => {
   const folder = temporaryFolder();
   const data = writeSmallData(folder, { train: 48, validation: 0, test: 4 });
   const command = [...`${words} --epsilon ${epsilon} --max-tokens 16 --threads 1 --out run`.split(' '), ...data];

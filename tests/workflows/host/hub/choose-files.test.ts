@@ -111,6 +111,6 @@ it.each([
   [['config.json', 'model.ckpt'], 'model-pickled', /only in an unsupported pickle format/],
   [['README.md', 'tf_model.h5'], 'model-unsupported', /neither model\.safetensors nor a GGUF file/],
   [[], 'model-unsupported', /neither/],
-] as const)('nothing is taken of %j', (files, code, message) => {
+] as const)('refuses a repository with only the files %j', (files, code, message) => {
   expect(() => choose(files)).toThrow(failing(code, message));
 });
