@@ -9,10 +9,12 @@ import { go, type Place } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FillFormsButton, TestRunButton } from '../forms/form-actions.tsx';
 import { OnwardButtons } from '../labelling/next-step-buttons.tsx';
+import { useUsableModels } from '../question/question-models.ts';
 
 export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElement | null {
   const { t } = useTexts();
   const [pending, setPending] = useState<Place['kind'] | null>(null);
+  const hasModel = useUsableModels(entry).length > 0 || entry.modelInUse !== undefined;
   const { dataset, toLabel, labelled, form } = entry.card;
   if (entry.state !== 'ready') return null;
   if (toLabel !== undefined)
@@ -29,8 +31,8 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
         <FillFormsButton dataset={dataset} isPrimary />
       </>
     );
-  // Once a model is in use, the main action is to add letters.
-  const isPrimary = entry.modelInUse === undefined;
+  // Once there is a model, the main action is to put it in use, and then to add letters.
+  const isPrimary = !hasModel;
   if (!isPermitted && !responds(entry.card.task))
     return labelled === undefined ? null : <OnwardButtons dataset={dataset} isPrimary={isPrimary} />;
   // New and corrected labels are saved as a version first, so that the next step uses them.

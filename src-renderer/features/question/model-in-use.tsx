@@ -17,7 +17,10 @@ export function ModelInUse({ entry }: { readonly entry: DatasetEntry }): ReactEl
   const { card, modelInUse: model, modelOutOfUse, withdrawnFromModel = [] } = entry;
   const usedWithdrawn = withdrawnFromModel.length > 0;
   const unfinished = prediction?.dataset === card.dataset && prediction.state !== 'done' ? prediction : null;
-  const offer = newest && !isSameModel(newest, model) ? <SwitchModel entry={entry} model={newest} /> : undefined;
+  const offer =
+    newest && !isSameModel(newest, model) ? (
+      <SwitchModel entry={entry} model={newest} isPrimary={model === undefined} />
+    ) : undefined;
   const number = numberInUse(entry);
   const title =
     model === undefined
