@@ -69,8 +69,17 @@ function tensorsIn(folder: string, file: string): NamedTensors {
   return new Map([['words', vectorOf(Float32Array.from(words))]]);
 }
 
-/** These hold settings, calibration and results, and no number that belongs to a word. They are compared as text. */
-const textFiles = ['memorisation.json', 'README.md', 'adapter_config.json', 'cloister.json', 'decision.json'];
+/** These hold settings, calibration, results and scripts, and no number that belongs to a word. They are compared as text. */
+const textFiles = [
+  'memorisation.json',
+  'README.md',
+  'adapter_config.json',
+  'cloister.json',
+  'decision.json',
+  'entities.py',
+  'classify.py',
+  'note_statements.py',
+];
 
 export async function openReader(model: string) {
   const checkpoint = await openNamedModel(model, model);
