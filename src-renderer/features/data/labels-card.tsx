@@ -14,7 +14,7 @@ export function LabelsCard({ entry }: { readonly entry: DatasetEntry }): ReactEl
   if (entry.state !== 'ready' || !isLabelledInApp(entry.card)) return null;
   const by = labelled?.by.map(({ name, rows }) => t('labelling.card.by', { name, rows: format.count(rows) })) ?? [];
   return (
-    <Card title={t('labelling.labels')}>
+    <Card title={t('labelling.card.title')}>
       <div className="row wrap between">
         <div>
           {labelled === undefined ? null : (

@@ -69,6 +69,7 @@ export const labelling: Texts<typeof english> = {
       'Die Kurve zeigt ein schnelles lineares Modell, das ohne die Beschreibung auf Ihren Labels trainiert und bei {{labels}} Labels gemessen wurde. Ein Testlauf trainiert ein anderes Modell, daher kann sein Ergebnis abweichen.',
   },
   card: {
+    title: 'Labeln',
     unlabelled: 'Noch keine Labels',
     unkept: 'Neue Labels sind noch in keiner Datensatzversion.',
     model: 'Labels von einem Modell',

@@ -68,6 +68,7 @@ export const labelling = defineTexts({
       'The curve shows a quick linear model, fitted on your labels without the description and measured at {{labels}} labels. A test run trains a different model, so its result can differ.',
   },
   card: {
+    title: 'Labelling',
     unlabelled: 'No labels yet',
     unkept: 'New labels are not yet in a dataset version.',
     model: 'Model-labelled',
