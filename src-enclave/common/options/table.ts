@@ -139,11 +139,11 @@ export const trainingOptions = {
   ),
   learningRate: real(1e-8, 10, 'learning rate of the adapter', {
     otherwise:
-      '0.002 for LoRA, 0.001 for generative tasks; 0.01 for prefix and prompt; for entities 0.003, or 0.1 for prefix',
+      '0.002 for LoRA, 0.001 for generative tasks; 0.01 for prefix and prompt; for entities 0.003, less on a wide model, or 0.1 for prefix',
     recorded: 'always',
   }),
   headLearningRate: real(1e-8, 10, 'learning rate of the classification head', {
-    otherwise: '0.005; 0.02 with --adapter head',
+    otherwise: '0.005, less for entities on a wide model; 0.02 with --adapter head',
     recorded: 'always',
   }),
   warmup: real(0, 1, 'fraction of steps over which the learning rates warm up from 0, before they decay to 0', {

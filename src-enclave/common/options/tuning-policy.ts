@@ -13,6 +13,11 @@ export type TuningMode = 'train' | 'local-only' | 'synchronous' | 'rounds' | 'sp
 export const tuningConstants = {
   /** A fitted head gives useful gradients from the first step, so the clinical encoder's learning rate is multiplied by these factors. */
   rateFactors: { lora: 2, prefix: 6, prompt: 1, head: 1 },
+  /**
+   * LoRA's default rates for entities suit the small built-in encoders, and make BERT-base diverge after about 150 steps. From its hidden
+   * size on, they are multiplied by this factor.
+   */
+  wideEntityModel: { minHiddenSize: 768, rateFactor: 1 / 4 },
   /** The largest factor by which the server extends a round's update. More would diverge if all hospitals reached the same optimum. */
   maxServerRate: 2,
   /** The warm-up of head-only steps. That of fine-tuning is part of the policy. */

@@ -120,7 +120,13 @@ export function numbersInSimulation(
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
   const arePassesOpen = mode === 'steps' || (options.dpSgd ?? scheduleOfSplit(split)) !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
-  const usual = withTuningRate(defaultHyperparameters(options, training), options);
+  const defaults = withTuningRate(defaultHyperparameters(options, training), options);
+  const { rateFactor = 1 } = training;
+  const usual = {
+    ...defaults,
+    learningRate: rateFactor * defaults.learningRate,
+    headLearningRate: rateFactor * defaults.headLearningRate,
+  };
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   return {
     numbers: (texts, tuning) => fittedTo(texts, given, { ...data, ...training }, tuning, open),

@@ -49,6 +49,8 @@ export type Recipe = Readonly<Omit<StudyRecipe, 'from' | 'keptLayers' | 'headFir
   readonly frozenLayers: number;
   /** The warm-up that a stored run began with. `warmup` is set only if the user chose one. */
   readonly plannedWarmup?: number;
+  /** The factor by which the default learning rates were lowered for this model. The rates above already include it. */
+  readonly rateFactor?: number;
   /** Set if the head is fitted on the frozen model before the adapter is trained. */
   readonly headFirst: NonNullable<RunPlan['training']['headFirst']> | null;
   /** How often training may restart with lower learning rates, or null if it is not monitored for a collapse. */

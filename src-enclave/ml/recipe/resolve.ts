@@ -6,7 +6,7 @@ import { deltaFor } from '../../security/privacy/plan-noise.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
-import { specOf, supports, isGenerative } from '../../common/schemas/tasks/index.ts';
+import { hasOffsets, specOf, supports, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { recipeRevision as revision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
@@ -73,6 +73,7 @@ function resolveTraining(inputs: Inputs): Resolved {
     tuningPolicy: newPolicyFor(options.task),
     epochs: epochsOf(options),
     federation: null,
+    ...ratesForWidth(inputs),
     ...privateSettings(inputs),
   };
   const form = linearForm(recipe);
@@ -120,6 +121,16 @@ function epochsOf(options: RecipeOptions): number {
   const { task, epochs, federation, given } = options;
   if (federation === null || !openNumbers(options).includes('epochs') || given.includes('rounds')) return epochs;
   return Math.max(epochs, Math.round((specOf(task).defaults.epochs ?? 0) / federation.rounds));
+}
+
+/** Lowers the default learning rates of a wide entity model. DP-SGD takes few steps, and keeps its own rates. */
+function ratesForWidth({ options, model }: Inputs): Partial<Recipe> {
+  const { minHiddenSize, rateFactor } = tuningConstants.wideEntityModel;
+  const isWide = hasOffsets(options.task) && options.adapter === 'lora' && model.hiddenSize >= minHiddenSize;
+  if (!isWide || options.epsilon !== null) return {};
+  const rates = openNumbers(options).filter((name) => name === 'learningRate' || name === 'headLearningRate');
+  if (rates.length === 0) return {};
+  return { rateFactor, ...Object.fromEntries(rates.map((name) => [name, options[name] * rateFactor])) };
 }
 
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {

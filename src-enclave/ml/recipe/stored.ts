@@ -24,6 +24,7 @@ export function plannedTraining(recipe: Recipe): RunPlan['training'] {
     batchSize: batch,
     learningRate,
     headLearningRate,
+    ...(recipe.rateFactor && { rateFactor: recipe.rateFactor }),
     warmupFraction: warmupOf(recipe),
     weightDecay,
     maxGradientNorm,
@@ -94,6 +95,7 @@ export function recipeOfRun(plan: RunPlan, options: SharedOptions): Recipe {
     headFirst: training.headFirst ?? null,
     frozenLayers,
     plannedWarmup: training.warmupFraction,
+    ...(training.rateFactor && { rateFactor: training.rateFactor }),
     restarts: training.restarts ?? null,
     ...(training.tuningPolicy && { tuningPolicy: training.tuningPolicy }),
     ...(training.keepsBestRound && { keepsBestRound: true }),
@@ -104,7 +106,8 @@ export function recipeOfRun(plan: RunPlan, options: SharedOptions): Recipe {
 
 /** Returns the recipe's part of study.json. The server has no model, so the terms list the learning rate of each tensor. */
 export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): TrainingTerms {
-  const { frozenLayers, headFirst, restarts, federation, plannedWarmup: _ofRun, ...settings } = recipe;
+  const { plannedWarmup: _ofRun, rateFactor: _inRates, ...shared } = recipe;
+  const { frozenLayers, headFirst, restarts, federation, ...settings } = shared;
   const { mode, rounds, aggregation, steps, linear } = expectDefined(federation, 'federation');
   const passes = passesOf(recipe);
   const terms = {

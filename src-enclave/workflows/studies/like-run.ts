@@ -188,13 +188,14 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
   const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
   // These fields are not compared: the pooling is copied whenever the model is the same, and the epochs are compared as part of the passes
   // over the data. The described labels are compared as part of the start. A default warm-up, the kept round and compression follow from
-  // the mode.
+  // the mode, and the learning rates include their factor.
   const {
     pooling: _pooling,
     readsMean: _readsMean,
     epochs: _epochs,
     describedLabels: _described,
     plannedWarmup: _warmup,
+    rateFactor: _rateFactor,
     keepsBestRound: _keepsBest,
     isCompressed: _isCompressed,
     tuningPolicy,

@@ -58,3 +58,20 @@ it.each([
     ).toBe(epochs);
   },
 );
+
+it('lowers the learning rates of a simulation’s baselines by the same factor as the federation’s', () => {
+  const options = parseSimulateOptions({ together: 'steps' }, { cores: 1, storeRoot: 'store' });
+  const { federation, training, ...plan } = planIn(simulateEvents());
+  const numbersWith = (rateFactor?: number) =>
+    numbersInSimulation(options, {
+      ...plan,
+      federation: federation && { ...federation, together: 'steps' },
+      training: { ...training, headFirst: undefined, tuningPolicy: 5, rateFactor },
+    }).numbers([text], planTuning({ mode: 'local-only' }, null));
+  const usual = numbersWith();
+  expect(numbersWith(0.25)).toEqual({
+    ...usual,
+    learningRate: usual.learningRate / 4,
+    headLearningRate: usual.headLearningRate / 4,
+  });
+});

@@ -7,7 +7,7 @@ import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-optio
 import type { DataFacts, FederationOptions, ModelFacts } from '../../../src-enclave/ml/recipe/facts.ts';
 import { resolveRecipe } from '../../../src-enclave/ml/recipe/resolve.ts';
 import { warmupOf, steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
-import { recipeOfTerms, termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
+import { plannedTraining, recipeOfTerms, termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 import type { RecordedPolicy } from '../../../src-enclave/common/options/tuning-policy.ts';
 import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
@@ -38,13 +38,18 @@ function dataOf(rowsOfEach: readonly number[], isLong = false): DataFacts {
   return { rows, people: rows, windows: isLong ? 3 * rows : rows, isLong, hospitals };
 }
 
-function resolve(data: DataFacts | null, federated: Partial<FederationOptions> | null, flags: GivenFlags = {}) {
+function resolve(
+  data: DataFacts | null,
+  federated: Partial<FederationOptions> | null,
+  flags: GivenFlags = {},
+  facts = model,
+) {
   const options = parseTrainOptions(flags, { cores: 1, storeRoot: 'models' });
   const usual = { rounds: 3, aggregation: 'fedavg', together: null, line: 10, split: null } as const;
   const federation = federated && { ...usual, ...federated };
   const epochs = federation === null ? options.epochs : 1;
   const reading = { maxTokens: 65_536, whole: true, window: 256 } as const;
-  return resolveRecipe({ ...options, epochs, classes: ['no', 'yes'], reading, federation }, model, data);
+  return resolveRecipe({ ...options, epochs, classes: ['no', 'yes'], reading, federation }, facts, data);
 }
 
 describe('the batch size in rounds', () => {
@@ -217,6 +222,44 @@ describe('entity recognition', () => {
   ])('with %j takes synchronous steps of %j', (changed, length) => {
     const { recipe } = resolve(null, inSteps, flags);
     expect(steppingOf({ ...recipe, ...changed }, () => 1)?.lengthFor(400)).toMatchObject(length);
+  });
+
+  describe('on a wide model', () => {
+    const wide = { ...model, hiddenSize: 768 };
+
+    /** Returns the adapter's and the head's learning rate, as fractions of those on a narrow model. */
+    function rateShares(...given: [DataFacts | null, Partial<FederationOptions> | null, GivenFlags]) {
+      const [usual, { recipe }] = [resolve(...given).recipe, resolve(...given, wide)];
+      return [recipe.learningRate / usual.learningRate, recipe.headLearningRate / usual.headLearningRate];
+    }
+
+    it.each([
+      ['train', null],
+      ['synchronous training', inSteps],
+      ['split training', asSplit],
+      ['training in rounds', { together: 'rounds' }],
+    ] as const)('gets a quarter of the learning rates in %s, whether or not the rows are known', (_, mode) => {
+      expect(rateShares(data, mode, flags)).toEqual([0.25, 0.25]);
+      expect(rateShares(null, mode, flags)).toEqual([0.25, 0.25]);
+    });
+
+    it.each([
+      [{ learningRate: '0.003' }, [1, 1]],
+      [{ adapter: 'prefix' }, [1, 1]],
+      [{ epsilon: '8', rank: '4' }, [1, 1]],
+      [{ resume: 'runs/one' }, [1, 1]],
+      [{ task: 'classification' }, [1, 1]],
+    ])('with %j gets these shares of the learning rates: %j', (chosen, shares) => {
+      expect(rateShares(data, null, { ...flags, ...chosen })).toEqual(shares);
+    });
+
+    it('records the factor in a run’s plan, and only the resulting rates in a study’s terms', () => {
+      const { recipe } = resolve(null, inSteps, flags, wide);
+      expect(plannedTraining(recipe).rateFactor).toBe(0.25);
+      const terms = termsOfRecipe(recipe, tinySession('bert', meanHead(), lora).definition);
+      expect(terms.recipe.learningRate).toBe(0.003 / 4);
+      expect(terms.recipe).not.toHaveProperty('rateFactor');
+    });
   });
 
   describe('under secure aggregation', () => {

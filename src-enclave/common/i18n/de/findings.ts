@@ -19,7 +19,7 @@ export const finding = {
     advice: 'Differential Privacy senkt die Genauigkeit, was dieses Ergebnis erklären kann.',
   },
   advice:
-    'Prüfen Sie, ob die richtigen Spalten gewählt sind und ein Mensch die erwartete Ausgabe aus dem Text ableiten könnte. Trainieren Sie dann mit mehr Zeilen, länger oder mit einem größeren Modell.',
+    'Prüfen Sie, ob die richtigen Spalten gewählt sind und ein Mensch die erwartete Ausgabe aus dem Text ableiten könnte. Trainieren Sie dann mit mehr Zeilen, länger oder mit einem größeren Modell. Senken Sie die Lernrate, falls der Trainingsverlust gestiegen ist.',
   heldOut: ' (nicht im Training verwendet)',
   chosen: ' Wurde das Modell mit einigen dieser Zeilen trainiert, ist das Ergebnis zu optimistisch.',
   fewWritten: 'Das Modell wurde an {{rows}} ausgewertet, zu wenig für ein verlässliches Ergebnis. ',

@@ -20,7 +20,7 @@ export const finding = {
     advice: 'Differential privacy reduces accuracy, which may explain this result.',
   },
   advice:
-    'Check that you chose the right columns, and that a person could work out the expected output from the text. Then train on more rows, for longer, or with a larger model.',
+    'Check that you chose the right columns, and that a person could work out the expected output from the text. Then train on more rows, for longer, or with a larger model. If the training loss rose, lower the learning rate.',
   heldOut: ' (not used in training)',
   chosen: ' If the model was trained on any of these rows, the result is too optimistic.',
   fewWritten: 'The model was evaluated on {{rows}}, too few for a reliable result. ',

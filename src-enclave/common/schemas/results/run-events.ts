@@ -167,6 +167,8 @@ export const planSchema = z.object({
     batchSize: z.int(),
     learningRate: z.number(),
     headLearningRate: z.number(),
+    /** The factor by which the default learning rates were lowered for this model. A simulation's baselines use it too. */
+    rateFactor: z.number().positive().optional(),
     warmupFraction: z.number(),
     weightDecay: z.number(),
     maxGradientNorm: z.number(),
