@@ -30,7 +30,7 @@ it('pools the F1 of the listed fields, and names no hospital with a rare field',
     ] as const;
   });
   const how =
-    '--task generation --licence MIT --rounds 1 --epochs 20 --batch 8 --learning-rate 0.01 --targets all --results by-hospital';
+    '--task generation --licence MIT --rounds 1 --epochs 40 --batch 8 --learning-rate 0.01 --targets all --results by-hospital';
   const { view } = await runRealStudy({
     folder,
     study: ['--model', join(folder, 'tiny'), ...how.split(' '), '--json-fields', 'a,b,absent'],
