@@ -10,7 +10,12 @@ import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
 import { areLong } from '../../ml/training/batching/windows.ts';
 import type { TuningInputs } from '../../ml/training/head-first/head-first.ts';
-import { trainingRecipe, withTuningPlan, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
+import {
+  scaledRates,
+  trainingRecipe,
+  withTuningPlan,
+  type TrainingNumbers,
+} from '../../ml/training/scale-to-dataset.ts';
 import type { TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import { countLabels } from '../../ml/training/collapse-detection.ts';
@@ -121,12 +126,7 @@ export function numbersInSimulation(
   const arePassesOpen = mode === 'steps' || (options.dpSgd ?? scheduleOfSplit(split)) !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
   const defaults = withTuningRate(defaultHyperparameters(options, training), options);
-  const { rateFactor = 1 } = training;
-  const usual = {
-    ...defaults,
-    learningRate: rateFactor * defaults.learningRate,
-    headLearningRate: rateFactor * defaults.headLearningRate,
-  };
+  const usual = { ...defaults, ...scaledRates(defaults, training.rateFactor ?? 1) };
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   return {
     numbers: (texts, tuning) => fittedTo(texts, given, { ...data, ...training }, tuning, open),

@@ -16,7 +16,7 @@ import { proposeTogether, type Proposal } from '../training/federated/recommend-
 import { minBatch, steppingPlan } from '../training/federated/stepping-plan.ts';
 import { linearSumBytes } from './linear-size.ts';
 import { planTuning } from '../training/linear/tuning-plan.ts';
-import { trainingRecipe } from '../training/scale-to-dataset.ts';
+import { scaledRates, trainingRecipe } from '../training/scale-to-dataset.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
 import { askedFrozenLayers, statedSettings, type Recipe } from './recipe.ts';
@@ -129,8 +129,7 @@ function ratesForWidth({ options, model }: Inputs): Partial<Recipe> {
   const isWide = hasOffsets(options.task) && options.adapter === 'lora' && model.hiddenSize >= minHiddenSize;
   if (!isWide || options.epsilon !== null) return {};
   const rates = openNumbers(options).filter((name) => name === 'learningRate' || name === 'headLearningRate');
-  if (rates.length === 0) return {};
-  return { rateFactor, ...Object.fromEntries(rates.map((name) => [name, options[name] * rateFactor])) };
+  return rates.length === 0 ? {} : { rateFactor, ...scaledRates(options, rateFactor, rates) };
 }
 
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
@@ -304,8 +303,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     ...recipe,
     batch,
     epochs: passes / rounds,
-    learningRate: recipe.learningRate * rateShare,
-    headLearningRate: recipe.headLearningRate * rateShare,
+    ...scaledRates(recipe, rateShare),
     restarts,
     federation: { ...synchronous, steps: { ...stages, fitted: [], isLengthOpen } },
   };

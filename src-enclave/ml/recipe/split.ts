@@ -8,25 +8,21 @@ import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
-import { trainingRecipe, type TrainingNumbers } from '../training/scale-to-dataset.ts';
+import { scaledRates, trainingRecipe, type TrainingNumbers } from '../training/scale-to-dataset.ts';
 import type { DataFacts, RecipeOptions } from './facts.ts';
 import { passesOf, type Recipe } from './recipe.ts';
 
 /** Adapts the `open` settings to the rows of all hospitals. The returned `epochs` cover all rounds. */
 export function splitNumbers(
-  { task, batch, epochs, learningRate, headLearningRate }: Recipe,
+  recipe: Recipe,
   open: readonly TrainingNumber[],
   known: AfterLinearStage & { readonly rows: number },
 ): TrainingNumbers {
+  const { task, batch, epochs } = recipe;
   const { rows, rounds } = known;
   const passes = Math.max(1, Math.round(rounds * epochs));
   const length = steppingPlan({ task, rounds, passes, batch, open }).lengthFor(rows, known);
-  return {
-    batch: length.batch,
-    epochs: length.passes,
-    learningRate: learningRate * length.rateShare,
-    headLearningRate: headLearningRate * length.rateShare,
-  };
+  return { batch: length.batch, epochs: length.passes, ...scaledRates(recipe, length.rateShare) };
 }
 
 /**

@@ -27,6 +27,14 @@ export const { warmupFraction } = tuningConstants;
 /** Gradients are clipped to this global norm. */
 export const maxGradientNorm = 1;
 
+type Rates = Pick<TrainingNumbers, 'learningRate' | 'headLearningRate'>;
+
+/** Multiplies both learning rates by a factor, or only those that are among the `open` settings. */
+export function scaledRates(rates: Rates, factor: number, open?: readonly TrainingNumber[]): Rates {
+  const scaled = (name: keyof Rates): number => rates[name] * ((open?.includes(name) ?? true) ? factor : 1);
+  return { learningRate: scaled('learningRate'), headLearningRate: scaled('headLearningRate') };
+}
+
 /** Applies a fine-tuning plan to the hyperparameters. With `maxEpochs`, the epochs are set to reach the task's `enoughSteps`, up to that many. */
 export function withTuningPlan<Numbers extends TrainingNumbers>(
   numbers: Numbers,
@@ -76,10 +84,5 @@ export function trainingRecipe(
   if (generates) addPasses(policyOf({ tuningPolicy }).hasEqualEpochs && isOpen('batch') ? smallestBatch : batch);
   // If the user chose the batch size, the learning rates are not scaled.
   const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch)) : 1;
-  return {
-    batch,
-    epochs,
-    learningRate: given.learningRate * (isOpen('learningRate') ? share : 1),
-    headLearningRate: given.headLearningRate * (isOpen('headLearningRate') ? share : 1),
-  };
+  return { batch, epochs, ...scaledRates(given, share, open) };
 }
