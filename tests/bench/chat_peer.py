@@ -37,7 +37,7 @@ def rouge():
     return {name: sum(score[name].fmeasure for score in scores) / len(scores) for name in names}
 
 
-before = None if job.get("skipsUntrained") else rouge()
+before = rouge()
 steps = len(job["batches"])
 optimizer = torch.optim.AdamW(trained.values(), lr=job["learningRate"], weight_decay=0)
 schedule = get_linear_schedule_with_warmup(optimizer, 0, steps)

@@ -1,68 +1,66 @@
-// A real study in which three hospitals with secure aggregation learn to write the sections of a note from MTS-Dialog's conversations. It
-// prints the pooled test results. Run again with PYTHON, it trains PEFT on the pooled rows, from the study's initial adapter and settings.
-// Usage: node tests/bench/note-study.ts DATA_FOLDER MODEL_FOLDER OUT [PYTHON]
+// Three hospitals learn to write the sections of a note from all 1,201 training conversations of MTS-Dialog, with the default recipe. The
+// test set is the dataset's validation part, for which published systems have results. The hospitals validate on rows of its test part.
+// Usage: node tests/bench/note-study.ts DATA_FOLDER MODEL_FOLDER OUT [MODE] [FLAG…]
+// MODE is `secure` (a real study with secure aggregation, the default), `split` (a real study with method 2), or `alone` (`train` on the
+// first hospital's rows). The flags go to `study` or `train`, and each hospital's events to OUT/NAME.log.
 
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { createRandom } from '../../src-enclave/common/base/random.ts';
-import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
+import { z } from 'zod';
+import { builtProgram } from '../support/built-programs.ts';
 import { runRealStudy } from '../support/real-study.ts';
 import { noteConversations } from './note-conversations.ts';
 
-const [data = '', model = '', out = '', python] = process.argv.slice(2);
+const [data = '', model = '', out = '', asked = 'secure', ...flags] = process.argv.slice(2);
+const mode = z.enum(['secure', 'split', 'alone']).parse(asked);
 const folder = resolve(out);
 const hospitals = ['ash', 'birch', 'cedar'];
-/** The subset is the first rows of each part whose conversation and section together have at most `maxCharacters`. */
-const [maxCharacters, trainingRows, testRows, batch] = [500, 120, 60, 16];
+const validationRows = 60;
 
-const [train, test] = [
-  noteConversations(data, 'train', trainingRows, maxCharacters),
-  noteConversations(data, 'test', testRows, maxCharacters),
-];
+const train = noteConversations(data, 'train', Infinity);
+const validation = noteConversations(data, 'test', validationRows);
+const test = noteConversations(data, 'validation', Infinity);
+const all = [...train, ...validation, ...test];
+const places = [...all.keys()];
+const pooled = { train: places.splice(0, train.length), val: places.splice(0, validation.length), test: places };
+const common = ['--task', 'chat', '--model', resolve(model), ...flags];
+
+/** Writes a hospital's third of the rows as a split file, and returns the flags that read it. A hospital alone is tested on all test rows. */
+function dataFlags(name: string): string[] {
+  const own = (rows: readonly number[]): number[] => rows.filter((row) => hospitals[row % hospitals.length] === name);
+  const split = {
+    train: own(pooled.train),
+    val: own(pooled.val),
+    test: mode === 'alone' ? pooled.test : own(pooled.test),
+  };
+  writeFileSync(join(folder, `${name}.json`), JSON.stringify(split));
+  return ['--data', 'rows.jsonl', '--split', `${name}.json`];
+}
+
+function trainAlone(): void {
+  const own = [...dataFlags('ash'), '--answers', String(test.length), '--out', 'alone'];
+  execFileSync(process.execPath, [builtProgram('cloister'), 'train', ...own, ...common], {
+    cwd: folder,
+    stdio: 'inherit',
+  });
+}
 
 async function runStudy(): Promise<void> {
-  mkdirSync(folder);
-  const all = [...train, ...test];
-  writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
-  const flags = hospitals.map((name, place) => {
-    const own = [...all.keys()].filter((row) => row % hospitals.length === place);
-    const split = {
-      train: own.filter((row) => row < train.length),
-      val: [],
-      test: own.filter((row) => row >= train.length),
-    };
-    writeFileSync(join(folder, `${name}.json`), JSON.stringify(split));
-    return [name, ['--data', 'rows.jsonl', '--split', `${name}.json`, '--threads', '1']] as const;
-  });
-  const study = [
-    '--task chat --licence Apache-2.0 --together steps --secure-aggregation --results pooled',
-    `--rounds 1 --epochs 1 --batch ${batch} --learning-rate 0.002 --warmup 0 --dropout 0 --targets q,v`,
-  ].flatMap((line) => line.split(' '));
   const { view } = await runRealStudy({
     folder,
-    study: [...study, '--model', resolve(model)],
-    hospitals: Object.fromEntries(flags),
+    study: ['--licence', 'Apache-2.0', ...(mode === 'secure' ? ['--recommended'] : []), ...common],
+    hospitals: Object.fromEntries(hospitals.map((name) => [name, dataFlags(name)])),
+    onJoin: (name, child) => {
+      child.stdout?.on('data', (lines: string) => appendFileSync(join(folder, `${name}.log`), lines));
+    },
   });
+  writeFileSync(join(folder, 'view.json'), JSON.stringify(view));
   process.stdout.write(`${JSON.stringify(view.counts?.[0]?.pooled, null, 2)}\n`);
 }
 
-function runPeer(program: string): number {
-  const { terms, initialAdapter } = readStudyFiles(join(folder, 'study'));
-  const shuffled = createRandom(terms.recipe.seed, 'pooled').shuffle(train);
-  const job = {
-    model,
-    learningRate: terms.recipe.learningRate,
-    initial: Object.fromEntries([...initialAdapter].map(([name, { values }]) => [name, [...values]])),
-    batches: Array.from({ length: Math.ceil(train.length / batch) }, (_, step) =>
-      shuffled.slice(step * batch, (step + 1) * batch),
-    ),
-    test,
-    skipsUntrained: true,
-  };
-  const peer = [join(import.meta.dirname, 'chat_peer.py')];
-  return spawnSync(program, peer, { input: JSON.stringify(job), stdio: ['pipe', 'inherit', 'inherit'] }).status ?? 1;
-}
-
-if (python === undefined) await runStudy();
-else process.exitCode = runPeer(python);
+mkdirSync(folder);
+writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
+if (mode === 'alone') trainAlone();
+else await runStudy();
+process.stdout.write(`It took ${(performance.now() / 60_000).toFixed(1)} minutes.\n`);
