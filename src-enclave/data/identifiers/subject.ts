@@ -142,7 +142,7 @@ function wordsOf(text: string): Pick<Subject, 'words' | 'keywords' | 'language'>
       close();
       wordStart = start;
       wordEnd = index;
-      before = allowsSharedAccess(text, previousEnd, start) ? text.slice(previousStart, previousEnd).toLowerCase() : '';
+      before = isShortGap(text, previousEnd, start) ? text.slice(previousStart, previousEnd).toLowerCase() : '';
     }
     previousStart = start;
     previousEnd = index;
@@ -170,7 +170,7 @@ function canBegin(text: string, start: number): boolean {
 }
 
 /** True if the gap consists of at most three spaces, commas, dots or colons. */
-function allowsSharedAccess(text: string, from: number, to: number): boolean {
+function isShortGap(text: string, from: number, to: number): boolean {
   if (to - from > 3 || from === 0) return false;
   for (let index = from; index < to; index++)
     if ((kindAt(text, index) & (blank | sign)) === 0 && text[index] !== ',') return false;

@@ -14,13 +14,13 @@ export function newNoiseKey(): Uint8Array {
 
 type Draws = { readonly uniform: () => number; readonly normal: () => number };
 
-const unrollFactor = 4096;
+const wordsPerBlock = 4096;
 
 /** Returns an independent random stream for each label. Never use the same label for two different queries. */
 export function secretDraws(key: Uint8Array, label: string): Draws {
   expectBytes(key, 32, 'key');
   const cipher = createCipheriv('aes-256-ctr', createHmac('sha256', key).update(label).digest(), new Uint8Array(16));
-  const zeros = new Uint8Array(4 * unrollFactor);
+  const zeros = new Uint8Array(4 * wordsPerBlock);
   let words = new Uint32Array();
   let next = 0;
   /** Returns an odd multiple of 2⁻⁵³, strictly between 0 and 1. */

@@ -156,7 +156,7 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
       known.set(word.key, known.get(word.key) === nameTag ? nameTag : tag);
   }
   const isTerm = (index: number, word: Word): boolean => {
-    const allowsSharedAccess = (other: number): boolean => {
+    const isNameNearby = (other: number): boolean => {
       const [one, two] = other < index ? [words[other], word] : [word, words[other]];
       const isNear = one !== undefined && two !== undefined && two.start - one.end < 12;
       return (
@@ -171,9 +171,7 @@ function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
       (word.isInitial && isLatin(words[index + 1])) ||
       isMorbus(subject, word.start, word.key) ||
       (word.key === 'm' && isMorbus(subject, words[index + 1]?.start ?? 0, words[index + 1]?.key ?? '')) ||
-      (!allowsSharedAccess(index - 1) &&
-        !allowsSharedAccess(index + 1) &&
-        isShapedLikeTerm(subject, word, listsOf(word)))
+      (!isNameNearby(index - 1) && !isNameNearby(index + 1) && isShapedLikeTerm(subject, word, listsOf(word)))
     );
   };
   const tags = words.map((word, index) => {
@@ -213,7 +211,7 @@ const endsName = /^( \p{Lu}[\p{L}'’-]+)?(?:[.,;)\n]| \(|$)/u;
 
 /** Extends tagged names over the adjacent words that belong to them: "Thi Mai Hoang", "Samuel David Hincapié Londoño". */
 function completeNames({ text, words, language }: Subject, scored: readonly Scored[], tags: Tag[]): void {
-  const allowsSharedAccess = (index: number, other: number): boolean => {
+  const adjoinsName = (index: number, other: number): boolean => {
     if (tags[index] !== noTag || tags[other] !== nameTag) return false;
     const [word, named] = [words[index], words[other]];
     if (word === undefined || named === undefined) return false;
@@ -222,7 +220,7 @@ function completeNames({ text, words, language }: Subject, scored: readonly Scor
     return text.slice(Math.min(word.end, named.end), Math.max(word.start, named.start)) === ' ';
   };
   for (const [index, word] of words.entries()) {
-    if (index === 0 || !allowsSharedAccess(index, index - 1)) continue;
+    if (index === 0 || !adjoinsName(index, index - 1)) continue;
     // A two-word name is complete ("Marie Petit Bilan"), except in Spanish, which has second surnames.
     const isWhole =
       language !== spanish && tags[index - 2] === nameTag && words[index - 2]?.key === words[index - 1]?.before;
@@ -234,7 +232,7 @@ function completeNames({ text, words, language }: Subject, scored: readonly Scor
   }
   for (let index = words.length - 2; index >= 0; index--) {
     const word = words[index];
-    if (word === undefined || !allowsSharedAccess(index, index + 1) || (listsOf(word) & inList.given) === 0) continue;
+    if (word === undefined || !adjoinsName(index, index + 1) || (listsOf(word) & inList.given) === 0) continue;
     if ((scored[index]?.name ?? 0) >= minLogitBefore) tags[index] = nameTag;
   }
 }
