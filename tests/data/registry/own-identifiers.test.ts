@@ -45,6 +45,18 @@ it.each(['note_id', undefined])('recognises the letters of release 0.4.0 with th
   expect(await site.add([amended], { replacesTexts: true })).toMatchObject({ unchanged: 0 });
 });
 
+it('recognises a transcript of release 0.4.0, which redacted the first word of a turn', async () => {
+  const transcripts = (reply: string): Letter[] =>
+    letters(0, 20).map((row, at) => ({ ...row, note: `Doctor: Do you take ${at} mg?\nPatient: ${reply}` }));
+  const site = await growingDataset({ rows: transcripts('[NAME], yes.'), fields: { recordId: 'note_id' } });
+  site.data.vault.database.run(
+    `update dataset_version set card = json_set(card, '$.identifiers.version', '3.1.0')`,
+    [],
+  );
+  expect(await site.add(transcripts('Oh, yes.'))).toMatchObject({ added: 0, changed: 0, unchanged: 20 });
+  expect(await site.add(transcripts('Oh, no.'), { replacesTexts: true })).toMatchObject({ unchanged: 0 });
+});
+
 it('keeps the stored redaction if a later file lacks the name column', async () => {
   const site = await growingDataset({ rows: namedRows() });
   const summary = await site.add(namedRows(), { columns: ['note_id', 'patient', 'note', 'ward'] });

@@ -13,6 +13,7 @@ import { isLockFile, takeFolder, type FolderLock } from '../../../common/base/fo
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
 import { planSchema, type RunEvent, type RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { formerLettersFile, samples } from '../../../common/schemas/datasets/samples.ts';
+import { identifierCheckVersion } from '../../../data/identifiers/identifier-class.ts';
 import { renderReport } from '../../../reports/render-report.ts';
 import { readEvents } from '../../../reports/read-events.ts';
 import { decodeRunState, encodeRunState, initialRunState, type RunState } from './run-state.ts';
@@ -212,9 +213,9 @@ function changed(path: string, what: Phrase): Failure {
   return failureFor('run-invalid', 'runChanged', { path, what });
 }
 
-/** Returns true if the version of the identifier check has changed. A file is redacted again at every start, by the current version. */
+/** Returns true if the run began with an earlier identifier check. A file is redacted again at every start, by the current version. */
 const hasOtherRedactionVersion = (saved: RunPlan, { data }: RunPlan): boolean =>
-  data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
+  data.masking !== undefined && !('dataset' in data.fields) && saved.data.masking?.version !== identifierCheckVersion;
 
 /**
  * Returns a canonical form of a plan for comparison. A plan of an earlier release that does not record its classification head is treated

@@ -1,0 +1,57 @@
+// Recognises capitalised words of speech that look like names. In a transcript, "Patient: Oh, yes" has the shape of a form's
+// "Patient: Oh, Min-ji", and the word lists lack contractions such as "I'm".
+
+import { wordSet } from './gazetteer/medical-words.ts';
+import { listsOf } from './detectors/tagged.ts';
+import { matchesOf, subjectOf, type Subject, type Word } from './subject.ts';
+import { inList, isSpelledBit } from './tagger/lexicon.ts';
+
+const contraction = /^(?:i|we|you|they|he|she|it|that|there)['’](?:m|d|ve|re|ll)$/u;
+
+/** Matches the colon and the spaces after a speaker's role. It begins with the colon, which is cheap to search for. */
+const speakerLabel =
+  /:(?<=(?<!\p{L})(doctor|dr|physician|clinician|therapist|nurse|patient|pt|family|mother|father):) +/giu;
+/** Matches a turn that asks or addresses somebody, which the value of a form's field does not. */
+const addressing = /^[^\n:]*(?:\?|(?<!\p{L})(?:I|[Yy]our?|[Mm]y)(?=['’]| \p{Ll}))/u;
+const maxTurnLength = 200;
+
+/** Words that often begin a turn, and that the lists have as names or lack. */
+const openers = wordSet(`
+oh ah aw hm hmm uh uhm um hah okay okey yeah yessir dang hello hey bye doc ma'am my so can on just even ever fine nice several
+`);
+/** Matches what follows the first word of a sentence. A capitalised word or a number would follow a name. */
+const sentenceGoesOn = /^(?:[.!?]|,? +(?:\p{Ll}|I(?![\p{L}.])))/u;
+const asksForName = /name[^\n:?]*\?[^:]*: +$/iu;
+
+/** Returns the offsets at which the turns begin. There are none unless two speakers converse. */
+function turnStarts(text: string): ReadonlySet<number> {
+  const labels = matchesOf(speakerLabel, text);
+  const starts = labels.map(({ 0: label, index }) => index + label.length);
+  const isTranscript =
+    new Set(labels.map(([, speaker]) => speaker)).size > 1 &&
+    starts.some((start) => addressing.test(text.slice(start, start + maxTurnLength)));
+  return new Set(isTranscript ? starts : []);
+}
+
+function opensSentence(text: string, word: Word): boolean {
+  const isOrdinary = (listsOf(word) & (isSpelledBit | inList.given | inList.family)) === isSpelledBit;
+  return (
+    (isOrdinary || openers.has(word.key)) &&
+    sentenceGoesOn.test(text.slice(word.end, word.end + 8)) &&
+    !asksForName.test(text.slice(Math.max(0, word.start - maxTurnLength), word.start))
+  );
+}
+
+/** Returns the subject without the words of speech, so that no detector takes them for names. */
+export function withoutSpokenWords(subject: Subject): Subject {
+  const turns = turnStarts(subject.text);
+  const isSpoken = (word: Word): boolean =>
+    contraction.test(word.key) || (turns.has(word.start) && opensSentence(subject.text, word));
+  return { ...subject, words: subject.words.filter((word) => !isSpoken(word)) };
+}
+
+/** True if a check before version 3.3.0 may have redacted words of this text that are now kept. */
+export function hasSpokenWords(text: string): boolean {
+  const subject = subjectOf(text);
+  return withoutSpokenWords(subject).words.length < subject.words.length;
+}

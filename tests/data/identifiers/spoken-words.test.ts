@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { defaultMasked } from '../../../src-enclave/data/identifiers/default-redaction.ts';
+
+const asked = 'Doctor: Does anything run in your family?\n';
+
+it.each([
+  'Patient: My mom has asthma.',
+  'Patient: Oh, yes. I’m told that it does.',
+  "Patient: I'd have to ask.",
+  'Patient: Hm. Not that I know.',
+  'Patient: Unfortunately, yes.',
+  'Guest_family: Oh I think so.',
+  'Patient: No. Doctor: So, do you smoke? Patient: Nah.',
+])('keeps the first word of a turn in a transcript: %s', (turn) => {
+  expect(defaultMasked(asked + turn)).toBe(asked + turn);
+});
+
+it.each([
+  ['Doctor: Do you know who saw you?\nPatient: Okafor did, I think.', 'Okafor'],
+  ['Doctor: And what is your surname?\nPatient: Oh.', 'Oh'],
+  ['Doctor: Who do you live with?\nPatient: My Nguyen, a friend.', 'My'],
+  ['Doctor: Oh, good morning, Mrs Oh. How are you?\nPatient: Fine.', 'Mrs Oh'],
+  ['Patient: Oh, Min-ji\nDoctor: Smith\nThank you for seeing her.', 'Oh'],
+  ['Patient: Oh presents with a cough.', 'Oh'],
+])('still redacts a name in the same place: %j', (text, name) => {
+  expect(defaultMasked(text)).not.toContain(name);
+});
