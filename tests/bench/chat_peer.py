@@ -1,4 +1,4 @@
-"""The PyTorch + PEFT reference for chat-peer.ts, note-study.ts and note-speed.ts. It uses transformers' chat template, trainer and generation, and rouge-score."""
+"""The PyTorch + PEFT reference for chat-peer.ts and note-speed.ts. It uses transformers' chat template, trainer and generation, and rouge-score."""
 import json, resource, sys, time
 
 import torch

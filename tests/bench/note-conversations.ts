@@ -1,6 +1,6 @@
 // Reads MTS-Dialog (Ben Abacha et al. 2023) as conversations that ask for one section of a note.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
@@ -19,4 +19,14 @@ export function noteConversations(dataFolder: string, wanted: string, count: num
       { role: 'user', content: text },
       { role: 'assistant', content: answer },
     ]);
+}
+
+type Parts<Row> = Readonly<Record<'train' | 'val' | 'test', readonly Row[]>>;
+
+/** Writes the conversations to `rows.jsonl` in a folder, and returns the row numbers of each part, as a split file has them. */
+export function writeConversations(folder: string, { train, val, test }: Parts<readonly object[]>): Parts<number> {
+  const all = [...train, ...val, ...test];
+  writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
+  const places = [...all.keys()];
+  return { train: places.splice(0, train.length), val: places.splice(0, val.length), test: places };
 }

@@ -2,7 +2,7 @@
 // test set is the dataset's validation part, for which published systems have results. The hospitals validate on rows of its test part.
 // Usage: node tests/bench/note-study.ts DATA_FOLDER MODEL_FOLDER OUT [MODE] [FLAG…]
 // MODE is `secure` (a real study with secure aggregation, the default), `split` (a real study with method 2), or `alone` (`train` on the
-// first hospital's rows). The flags go to `study` or `train`, and each hospital's events to OUT/NAME.log.
+// first hospital's rows). The flags, such as method 2's `--cut`, go to `study` or `train`, and each hospital's events to OUT/NAME.log.
 
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { builtProgram } from '../support/built-programs.ts';
 import { runRealStudy } from '../support/real-study.ts';
-import { noteConversations } from './note-conversations.ts';
+import { noteConversations, writeConversations } from './note-conversations.ts';
 
 const [data = '', model = '', out = '', asked = 'secure', ...flags] = process.argv.slice(2);
 const mode = z.enum(['secure', 'split', 'alone']).parse(asked);
@@ -18,12 +18,12 @@ const folder = resolve(out);
 const hospitals = ['ash', 'birch', 'cedar'];
 const validationRows = 60;
 
-const train = noteConversations(data, 'train', Infinity);
-const validation = noteConversations(data, 'test', validationRows);
-const test = noteConversations(data, 'validation', Infinity);
-const all = [...train, ...validation, ...test];
-const places = [...all.keys()];
-const pooled = { train: places.splice(0, train.length), val: places.splice(0, validation.length), test: places };
+mkdirSync(folder);
+const pooled = writeConversations(folder, {
+  train: noteConversations(data, 'train', Infinity),
+  val: noteConversations(data, 'test', validationRows),
+  test: noteConversations(data, 'validation', Infinity),
+});
 const common = ['--task', 'chat', '--model', resolve(model), ...flags];
 
 /** Writes a hospital's third of the rows as a split file, and returns the flags that read it. A hospital alone is tested on all test rows. */
@@ -39,7 +39,7 @@ function dataFlags(name: string): string[] {
 }
 
 function trainAlone(): void {
-  const own = [...dataFlags('ash'), '--answers', String(test.length), '--out', 'alone'];
+  const own = [...dataFlags('ash'), '--answers', String(pooled.test.length), '--out', 'alone'];
   execFileSync(process.execPath, [builtProgram('cloister'), 'train', ...own, ...common], {
     cwd: folder,
     stdio: 'inherit',
@@ -49,7 +49,7 @@ function trainAlone(): void {
 async function runStudy(): Promise<void> {
   const { view } = await runRealStudy({
     folder,
-    study: ['--licence', 'Apache-2.0', ...(mode === 'secure' ? ['--recommended'] : []), ...common],
+    study: ['--licence', 'Apache-2.0', ...(mode === 'secure' ? ['--recommended'] : ['--results', 'pooled']), ...common],
     hospitals: Object.fromEntries(hospitals.map((name) => [name, dataFlags(name)])),
     onJoin: (name, child) => {
       child.stdout?.on('data', (lines: string) => appendFileSync(join(folder, `${name}.log`), lines));
@@ -59,8 +59,6 @@ async function runStudy(): Promise<void> {
   process.stdout.write(`${JSON.stringify(view.counts?.[0]?.pooled, null, 2)}\n`);
 }
 
-mkdirSync(folder);
-writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
 if (mode === 'alone') trainAlone();
 else await runStudy();
 process.stdout.write(`It took ${(performance.now() / 60_000).toFixed(1)} minutes.\n`);

@@ -13,7 +13,7 @@ import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { planEpoch } from '../../src-enclave/ml/training/batching/batches.ts';
 import { readEvents } from '../../src-enclave/reports/read-events.ts';
-import { noteConversations } from './note-conversations.ts';
+import { noteConversations, writeConversations } from './note-conversations.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -31,10 +31,7 @@ const heldOut = noteConversations(data, 'test', 2 * Math.ceil(train.length / 10)
 const [validation, test] = [heldOut.slice(0, heldOut.length / 2), heldOut.slice(heldOut.length / 2)];
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-speed-'));
-const all = [...train, ...validation, ...test];
-const places = [...all.keys()];
-const split = { train: places.splice(0, train.length), val: places.splice(0, validation.length), test: places };
-writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
+const split = writeConversations(folder, { train, val: validation, test });
 writeFileSync(join(folder, 'split.json'), JSON.stringify(split));
 
 function timed(program: string, words: readonly string[], input = '') {
