@@ -50,8 +50,15 @@ export function withoutSpokenWords(subject: Subject): Subject {
   return { ...subject, words: subject.words.filter((word) => !isSpoken(word)) };
 }
 
-/** True if a check before version 3.3.0 may have redacted words of this text that are now kept. */
-export function hasSpokenWords(text: string): boolean {
-  const subject = subjectOf(text);
-  return withoutSpokenWords(subject).words.length < subject.words.length;
+/**
+ * Returns a function that puts `[NAME]` in place of the words of speech that `original` has. A check before version 3.3.0 redacted some of
+ * them, so an earlier and a current redaction of the text are equal after this.
+ */
+export function speechAsNames(original: string): (redacted: string) => string {
+  const subject = subjectOf(original);
+  const kept = new Set(withoutSpokenWords(subject).words);
+  const spoken = new Set(
+    subject.words.filter((word) => !kept.has(word)).map(({ start, end }) => original.slice(start, end)),
+  );
+  return (redacted) => redacted.replaceAll(/[\p{L}'’]+/gu, (word) => (spoken.has(word) ? '[NAME]' : word));
 }

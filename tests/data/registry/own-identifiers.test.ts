@@ -54,7 +54,8 @@ it('recognises a transcript of release 0.4.0, which redacted the first word of a
     [],
   );
   expect(await site.add(transcripts('Oh, yes.'))).toMatchObject({ added: 0, changed: 0, unchanged: 20 });
-  expect(await site.add(transcripts('Oh, no.'), { replacesTexts: true })).toMatchObject({ unchanged: 0 });
+  // The stored placeholder could also stand for the inserted word.
+  expect(await site.add(transcripts('Oh no, yes.'), { replacesTexts: true })).toMatchObject({ unchanged: 0 });
 });
 
 it('keeps the stored redaction if a later file lacks the name column', async () => {

@@ -14,7 +14,7 @@ import { patientColumnOf } from '../earlier/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { identifierCheckVersion, versionWithoutOwnIdentifiers } from '../../identifiers/identifier-class.ts';
-import { hasSpokenWords } from '../../identifiers/spoken-words.ts';
+import { speechAsNames } from '../../identifiers/spoken-words.ts';
 import { type Texts, isDistinctive, isRedactionOf, isSimilar, textKey } from '../same-letter.ts';
 
 export type AdditionContext = {
@@ -44,13 +44,14 @@ export function sameTextTest({ identifiers: { version, singly, sample } }: Datas
     const now = textKey(incoming.row);
     if (before === now || !mayDiffer(incoming)) return before === now;
     const fitsOriginal = isRedactionOf(before, textKey(incoming.original));
-    const hadSpeechRedacted = version === versionWithoutOwnIdentifiers && hasSpokenWords(textKey(incoming.original));
-    if (hasOtherRules || hadSpeechRedacted) return fitsOriginal || isRedactionOf(before, now);
+    if (hasOtherRules) return fitsOriginal || isRedactionOf(before, now);
+    if (!fitsOriginal) return false;
+    const aligned = version === versionWithoutOwnIdentifiers ? speechAsNames(textKey(incoming.original)) : String;
+    const [earlier, later] = [aligned(before), aligned(now)];
     // A placeholder could also stand for words that were inserted next to it, so only the side with more columns may hide more.
     return (
-      fitsOriginal &&
-      (isRedactionOf(now, before, ownPlaceholder) ||
-        (incoming.identifierColumns === 'fewer' && isRedactionOf(before, now, ownPlaceholder)))
+      isRedactionOf(later, earlier, ownPlaceholder) ||
+      (incoming.identifierColumns === 'fewer' && isRedactionOf(earlier, later, ownPlaceholder))
     );
   };
   return Object.assign(isSame, { mayDiffer });
