@@ -17,7 +17,7 @@ import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
 import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
 import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/workflows/runs/run-model.ts';
-import { noteConversations } from './note-conversations.ts';
+import { noteConversations, writeConversations } from './note-conversations.ts';
 
 const [data = '', model = '', python] = process.argv.slice(2);
 const folder = mkdtempSync(join(tmpdir(), 'cloister-precision-'));
@@ -67,9 +67,7 @@ async function compareGradients(program: string): Promise<void> {
 
 function compareRuns(): void {
   const train = noteConversations(data, 'train', 60, 500);
-  const all = [...train, ...noteConversations(data, 'test', 30, 500)];
-  const split = { train: [...train.keys()], val: [], test: [...all.keys()].slice(train.length) };
-  writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
+  const split = writeConversations(folder, { train, val: [], test: noteConversations(data, 'test', 30, 500) });
   writeFileSync(join(folder, 'split.json'), JSON.stringify(split));
   const main = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
   for (const arithmetic of arithmeticSchema.options) {

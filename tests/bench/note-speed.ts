@@ -11,15 +11,14 @@ import { createInterface } from 'node:readline';
 import { z } from 'zod';
 import { sumBy } from '../../src-enclave/common/base/sums.ts';
 import { runEventSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
-import { noteConversations } from './note-conversations.ts';
+import { noteConversations, writeConversations } from './note-conversations.ts';
 
 const [data = '', model = '', python = '', dtype = 'float32', pairs = '2'] = process.argv.slice(2);
 const [rows, batch] = [8, 4];
 const train = noteConversations(data, 'train', rows, 1200);
 const folder = mkdtempSync(join(tmpdir(), 'cloister-speed-'));
-const all = [...train, ...noteConversations(data, 'test', 1, 200)];
-writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
-writeFileSync(join(folder, 'split.json'), JSON.stringify({ train: [...train.keys()], val: [], test: [rows] }));
+const split = writeConversations(folder, { train, val: [], test: noteConversations(data, 'test', 1, 200) });
+writeFileSync(join(folder, 'split.json'), JSON.stringify(split));
 
 const timedSchema = z.object({
   steps: z.array(z.object({ seconds: z.number(), tokens: z.number() })),
