@@ -32,6 +32,12 @@ const trainingRows = {
 
 const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
 const { maxNewTokens } = writingOptions;
+const decoding = choice(
+  '<how>',
+  ['plain', 'summary'],
+  'how to choose tokens: plain, or summary to favour the input’s words and penalise repeated ones',
+  { otherwise: 'summary for an adapter that was trained on summaries, and otherwise plain' },
+);
 const { weights, arithmetic } = computeOptions;
 const words = toggle(
   'disable word and character n-gram features, so that predictions use only the base model and adapter',
@@ -165,6 +171,7 @@ export const commandOptions = {
       batch: { ...batch, help: 'evaluation batch size', otherwise: '16; 8 for generative tasks' },
       maxTokens: { ...maxTokens, help: 'truncate texts to this many tokens', otherwise: 'the limit used in training' },
       system,
+      decoding,
       answers,
       show: whole(1, 50, 'print this many generated responses next to the expected ones, with identifiers redacted', {
         otherwise: 'none',
@@ -173,10 +180,10 @@ export const commandOptions = {
       threads,
     },
   },
-  answer: { 'Model:': { ...trained, system, maxNewTokens, weights, arithmetic, threads } },
-  generate: { 'Model:': { ...trained, system, weights, threads }, 'Generation:': writingOptions },
+  answer: { 'Model:': { ...trained, system, maxNewTokens, decoding, weights, arithmetic, threads } },
+  generate: { 'Model:': { ...trained, system, weights, threads }, 'Generation:': { ...writingOptions, decoding } },
   predict: {
-    'Model:': { ...described, system, maxNewTokens, weights, arithmetic, threads },
+    'Model:': { ...described, system, maxNewTokens, decoding, weights, arithmetic, threads },
     'Input:': {
       ...sourceOptions,
       data: { ...sourceOptions.data, isNeeded: true },

@@ -9,7 +9,7 @@ import type { HeadConfig } from '../model/model-definition.ts';
 import type { Target } from '../model/objectives/objective.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
-import type { CheckedResponse, Unfinished } from '../../common/schemas/results/generation-metrics.ts';
+import type { CheckedResponse, Decoding, Unfinished } from '../../common/schemas/results/generation-metrics.ts';
 import type { ModelFacts, Unlikeness } from '../../common/schemas/results/tried-models.ts';
 import type { Edit, FoundSpan } from '../../common/schemas/tasks/spans/offsets.ts';
 import type { DecidingPassage } from '../training/attribution/passage.ts';
@@ -29,6 +29,7 @@ export type TrainedModel = ModelFacts & {
   readonly decision: Decision | null;
   /** The token limit of a generated response, if the user or the adapter determines one. */
   readonly maxNewTokens?: number | undefined;
+  readonly decoding?: Decoding | undefined;
 };
 
 export type Case = { readonly text: string; readonly pair: string | null };

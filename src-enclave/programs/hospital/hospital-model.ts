@@ -49,6 +49,8 @@ import { holdingOfHospital } from '../../workflows/runs/plan/memory-need.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
 import { itemNotes } from '../../ml/tasks/spans/item-notes.ts';
+import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
+import { decodingFor } from '../../ml/training/generation/summary-decoding.ts';
 
 export type HospitalModel = {
   /** Returns the name of the engine in use, which is empty while none is open. */
@@ -63,6 +65,7 @@ export type HospitalModel = {
   readonly leaked: LeakedRows;
   /** The test rows for which a generative model generates text during evaluation. */
   readonly toAnswer: readonly TextToAnswer[];
+  readonly decoding: Decoding;
   /** The fields of JSON responses whose F1 the study pools. */
   readonly jsonFields: readonly string[];
   readonly checkpoint: Checkpoint;
@@ -307,6 +310,10 @@ async function rowsFor(
       ? (await encode({ validation: validationShare(examples.validation, place, hospitals.length) })).validation.texts
       : validation,
     toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),
+    decoding:
+      (privacy ?? job.privacy) || recipe.form
+        ? 'plain'
+        : decodingFor(job.validates ? encoded.test.texts : train, checkpoint.tokenizer()),
     jsonFields: counts?.jsonFields ?? [],
     validation,
     test: encoded.test.texts,

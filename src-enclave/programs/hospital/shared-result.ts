@@ -50,13 +50,14 @@ export async function answersOf(
     session,
     checkpoint,
     toAnswer,
+    decoding,
     jsonFields,
-  }: Pick<HospitalModel, 'session' | 'checkpoint' | 'toAnswer' | 'jsonFields'>,
+  }: Pick<HospitalModel, 'session' | 'checkpoint' | 'toAnswer' | 'decoding' | 'jsonFields'>,
   parameters: Float32Array,
   initial: Float32Array | null,
   signal: AbortSignal,
 ): Promise<Partial<Metrics>> {
-  const writer = { session: session(), tokenizer: checkpoint.tokenizer(), parameters };
+  const writer = { session: session(), tokenizer: checkpoint.tokenizer(), parameters, decoding };
   return await scoreGeneration(writer, toAnswer, initial, { signal }, jsonFields);
 }
 

@@ -12,6 +12,7 @@ import type { Argument } from '../../common/i18n/sentence.ts';
 import { otherLinearStage } from '../../common/i18n/kept-messages.ts';
 import type { ResultModel } from '../../common/schemas/results/result-model.ts';
 import type { ConsentShare, RunConsent } from '../../common/schemas/datasets/consent-share.ts';
+import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
 
 export type ModelName = Contender | 'centralised' | 'meanAlone';
 
@@ -124,6 +125,15 @@ export const hasGenerativeModel = ({ task, reading }: PaperFacts): boolean =>
 /** True if responses were generated for the evaluation, rather than only the perplexity being measured. */
 export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean =>
   evaluations.some(({ model }) => reading.extractor !== undefined || model.rougeL !== undefined);
+
+/** Counts over hospitals do not say how each of them decoded. Those without trivial responses are from release 0.4.0 or earlier. */
+export function decodingOf({ evaluations }: PaperFacts): Decoding | 'byHospital' {
+  const isCounted = evaluations.some(
+    ({ kind, model }) => (kind === 'results' || kind === 'validation') && model.trivialResponses !== undefined,
+  );
+  if (isCounted) return 'byHospital';
+  return evaluations.some(({ model }) => model.decoding === 'summary') ? 'summary' : 'plain';
+}
 
 /** Returns the results of the linear stage and of the baseline in the form of a model's, as far as they were recorded. */
 export function simplerModelsOf(model: Figures): Evaluation['others'] {

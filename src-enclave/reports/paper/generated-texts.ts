@@ -9,7 +9,7 @@ import { hasOptionalParts, minTermPeople } from '../../common/wire/linear-sums.t
 import { expectedPrecision } from '../../common/i18n/count-messages.ts';
 import { renderMessage, sentence, catalogues } from '../../common/i18n/sentence.ts';
 import { quoted } from '../report-messages.ts';
-import { hasGeneratedText, hasGenerativeModel, type PaperFacts, type Training } from './facts.ts';
+import { decodingOf, hasGeneratedText, hasGenerativeModel, type PaperFacts, type Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { fieldSentence, formMessages } from '../../common/i18n/form-messages.ts';
 import { sayKept } from '../../common/i18n/kept-messages.ts';
@@ -186,7 +186,7 @@ function model(facts: PaperFacts, wording: Wording): string {
     independence(facts, wording),
     (kind === 'class' || kind === 'labels') && methods.output[finding || kind === 'labels' ? 'threshold' : 'class'],
     decisionRules(facts, wording),
-    hasGeneratedText(facts) && methods.decoding,
+    hasGeneratedText(facts) && methods.decoding[decodingOf(facts)],
     reading.system !== undefined && methods.system({ prompt: reading.system }),
     (finding?.movedToFind ?? finding?.movedTo) !== undefined && methods.moved,
   );

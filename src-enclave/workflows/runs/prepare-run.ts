@@ -66,6 +66,8 @@ import { forQuestion } from '../../ml/model/asked-model.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
 import { itemNotes } from '../../ml/tasks/spans/item-notes.ts';
 import { withModelTargets } from '../../ml/recipe/model-targets.ts';
+import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
+import { decodingFor } from '../../ml/training/generation/summary-decoding.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -91,6 +93,7 @@ export type PreparedRun = {
   readonly initial: Float32Array;
   /** The test rows for which a generative model will generate responses. */
   readonly toAnswer: readonly TextToAnswer[];
+  readonly decoding: Decoding;
   readonly tokenizer: TextTokenizer;
   /** The frozen model for the linear stage. Null if the plan has no linear stage. */
   readonly frozen: FrozenModel | null;
@@ -408,6 +411,8 @@ async function prepareWith(
     hospitalRows: parts && new Map(sites.map(({ id, rows }) => [id, rows])),
     initial,
     toAnswer,
+    // Under differential privacy, the training rows must not decide anything else about the model.
+    decoding: privacy || reading.form ? 'plain' : decodingFor(texts.train, tokenizer),
     tokenizer,
     frozen: recipe.headFirst === null ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,

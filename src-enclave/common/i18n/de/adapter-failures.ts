@@ -90,6 +90,8 @@ export const adapterFailures = {
     'Die gespeicherten Zeilen wurden mit einer anderen Arithmetik, einem anderen Computer oder einer anderen Version vorhergesagt, und dieser Lauf ergibt für sie andere Ergebnisse. Beginnen Sie mit einem anderen Dateinamen neu.',
   responseLimitUnused:
     'Eine Grenze für die Antwortlänge braucht ein Modell, das Freitext erzeugt. Entfernen Sie die Grenze.',
+  decodingUnused:
+    'Die Dekodierung für Zusammenfassungen braucht ein Modell, das in Freitext antwortet. Entfernen Sie diese Option.',
   secondTextUnused: 'Dieser Adapter wurde mit einzelnen Texten trainiert. Entfernen Sie den zweiten Text.',
   secondTextNeeded: 'Dieser Adapter wurde mit Textpaaren trainiert. Geben Sie auch den zweiten Text an.',
   inRow: 'Zeile {{row}}: {{problem}}',

@@ -138,7 +138,13 @@ export const methods = {
   },
   moved:
     'Die Schwelle wurde von Hand geändert, als die Testergebnisse bekannt waren. Die Ergebnisse bei dieser Schwelle können daher zu optimistisch sein.',
-  decoding: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0).',
+  decoding: {
+    plain: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0).',
+    summary:
+      'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0), mit einem Logit-Bias für die Tokens der Eingabe und einer Häufigkeitsstrafe für wiederholte Wörter.',
+    byHospital:
+      'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0). Ein Krankenhaus, dessen Referenzen Zusammenfassungen waren, verwendete dabei einen Logit-Bias für die Tokens der Eingabe und eine Häufigkeitsstrafe für wiederholte Wörter.',
+  },
   asked:
     'Auf jeden Text folgte die Frage „{{question}}“. Der Klassifikationskopf las den Beginn der Antwort nach zwei Dritteln der Schichten des Modells.',
   system: 'Der vorgegebene System-Prompt lautete „{{prompt}}“.',

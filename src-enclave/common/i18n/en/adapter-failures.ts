@@ -104,6 +104,7 @@ export const adapterFailures = {
     'The saved rows were predicted with a different arithmetic, computer or release, and this run gives other results for them. Resume with the --arithmetic of the first run, or start again with --overwrite and without --resume.',
   responseLimitUnused: 'A limit on the length of responses needs a model that generates free text. Remove the limit.',
   responseLimitUnused_terminal: '--max-new-tokens needs a model that generates free text. Remove that option.',
+  decodingUnused: 'Summary decoding needs a model that responds in free text. Remove that option.',
   secondTextUnused: 'This adapter was trained on single texts. Remove the second text.',
   secondTextUnused_terminal: 'This adapter was trained on single texts. Remove {{second}}.',
   secondTextNeeded: 'This adapter was trained on text pairs. Specify the second text as well.',

@@ -133,3 +133,7 @@ export function partsOf({ written, unsupported }: Pick<ShownAnswer, 'written' | 
 /** Why a generated response is unfinished: it reached its token limit, or it kept repeating itself. */
 export const unfinishedSchema = z.enum(['limit', 'loop']);
 export type Unfinished = z.infer<typeof unfinishedSchema>;
+
+/** `plain` uses the model's own probabilities. `summary` favours the input's words, and penalises repeated ones. */
+export const decodingSchema = z.enum(['plain', 'summary']);
+export type Decoding = z.infer<typeof decodingSchema>;

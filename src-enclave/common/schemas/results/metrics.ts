@@ -4,7 +4,12 @@
 import { z } from 'zod';
 import { operatingPointSchema, targetSensitivitySchema } from './decision.ts';
 import { exactCurvesSchema } from './exact-curves.ts';
-import { trivialResponsesSchema, unsupportedCountsSchema, writtenScoresSchema } from './generation-metrics.ts';
+import {
+  decodingSchema,
+  trivialResponsesSchema,
+  unsupportedCountsSchema,
+  writtenScoresSchema,
+} from './generation-metrics.ts';
 import { fineTuningSchema, keptModelSchema, keptRoundSchema } from './kept-model.ts';
 import { leakageSchema } from './leakage.ts';
 
@@ -233,6 +238,8 @@ export const metricsSchema = z.object({
   answers: z.int().nonnegative().optional(),
   ...writtenScoresSchema.partial().shape,
   rouge1Interval: intervalSchema.optional(),
+  /** How the responses were generated. It is absent if that was `plain`, and in counts over hospitals. */
+  decoding: decodingSchema.optional(),
   /** Absent up to release 0.4.0, and for plain text. */
   trivialResponses: trivialResponsesSchema.optional(),
   /** The generation scores of the initial model on the same rows. */

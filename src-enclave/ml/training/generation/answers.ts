@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
-import type { Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
+import type { Decoding, Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
@@ -15,11 +15,14 @@ import type { AnsweringModel } from '../model-session.ts';
 import { chooseFromLogits, type ChooseNext } from './generation.ts';
 import { defaultResponseTokens, endsInLoop, nextLoopCheck } from './response-length.ts';
 import { greedy, type Sampling } from './sampling.ts';
+import { summaryAdjustment } from './summary-decoding.ts';
 
 export type Writer = {
   readonly session: AnsweringModel;
   readonly tokenizer: TextTokenizer;
   readonly parameters: Float32Array;
+  /** The default is `plain`. A server that keeps the model does not get the prompt's tokens, so it always decodes in that way. */
+  readonly decoding?: Decoding | undefined;
 };
 
 export type ProgressOptions = {
@@ -80,13 +83,28 @@ function nextPart({ session }: Writer, { prompt, limit, ids }: Draft): number {
   return (canContinue ? Math.min(limit, end) : limit) - ids.length;
 }
 
+type Draws = { readonly sampling: Sampling; readonly seed: number };
+
+/** Returns the function that chooses the next token of each draft. It expects the drafts to hold every token that it has chosen. */
+function chooserFor(writer: Writer, drafts: readonly Draft[], draws: Draws): ChooseNext {
+  const [{ vocabSize }, stopIds] = [writer.session.definition.config, stopIdsOf(writer)];
+  const choose = chooseFromLogits(drafts.length, vocabSize, { ...draws, stopIds });
+  if (writer.decoding !== 'summary') return choose;
+  const adjusters = drafts.map(({ prompt }) => summaryAdjustment(prompt, stopIds, writer.tokenizer));
+  return (logits) => {
+    for (const [row, { ids }] of drafts.entries())
+      adjusters[row]?.(logits.subarray(row * vocabSize, (row + 1) * vocabSize), ids);
+    return choose(logits);
+  };
+}
+
 /** Generates the next part of a batch of drafts in place, and yields after each token. */
 async function* extend(
   writer: Writer,
   drafts: readonly Draft[],
-  { sampling, seed }: { readonly sampling: Sampling; readonly seed: number },
+  { sampling, seed }: Draws,
   signal?: AbortSignal,
-  choose?: ChooseNext,
+  choose = chooserFor(writer, drafts, { sampling, seed }),
 ): AsyncGenerator<void, void, void> {
   const maxNewTokens = Math.min(...drafts.map((draft) => nextPart(writer, draft)));
   const options = { maxNewTokens, stopIds: stopIdsOf(writer), sampling, seed };
@@ -117,7 +135,7 @@ export type Streamed = { readonly response: string; readonly unfinished: Unfinis
 export async function* streamAnswer(
   writer: Writer,
   asked: EncodedText,
-  how: { readonly maxNewTokens: number; readonly sampling: Sampling; readonly seed: number },
+  how: Draws & { readonly maxNewTokens: number },
   signal?: AbortSignal,
 ): AsyncGenerator<string, Streamed, void> {
   const { definition } = writer.session;
@@ -128,9 +146,8 @@ export async function* streamAnswer(
   if (prompt.length > room)
     throw sharedFailure('data-invalid', 'promptTooLong', { tokens: prompt.length, limit: room });
   const draft = newDraft(writer, prompt, how.maxNewTokens);
-  const stopIds = stopIdsOf(writer);
   // All parts draw from one stream of random numbers.
-  const choose = chooseFromLogits(1, definition.config.vocabSize, { ...how, stopIds });
+  const choose = chooserFor(writer, [draft], how);
   let shown = '';
   while (draft.state === 'writing') {
     for await (const _ of extend(writer, [draft], how, signal, choose)) {

@@ -35,7 +35,7 @@ export async function chat(
   const prompt = masking === null ? typed : editedAs(masking, typed).text;
   const parameters = side === 'base' ? model.initial : model.parameters;
   const pieces = streamAnswer(
-    { session, parameters, tokenizer: checkpoint.tokenizer() },
+    { session, parameters, tokenizer: checkpoint.tokenizer(), decoding: model.decoding },
     askedText(prompt, checkpoint, model),
     { maxNewTokens: model.maxNewTokens ?? defaultResponseTokens, sampling: greedy, seed: 0 },
     signal,

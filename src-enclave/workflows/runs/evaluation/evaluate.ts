@@ -35,6 +35,9 @@ import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import { versionWithoutOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
+import { chosenDecoding } from '../predict/chosen-decoding.ts';
+import { readProfile } from '../predict/text-profile.ts';
+import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -80,6 +83,8 @@ export async function* evaluate(
       `The adapter was trained for the task ${sidecar.task}, not ${options.task}. Pass --task ${sidecar.task} and the columns that this task needs.`,
     );
   }
+  const profile = options.adapter === null ? null : await readProfile(adapterFolder(options.adapter));
+  const decoding = chosenDecoding(options.decoding, { ...sidecar, task: options.task }, profile);
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
   const isSample = options.data === null && options.dataset === null;
   const controls = { signal, onReading };
@@ -181,7 +186,7 @@ export async function* evaluate(
     if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
     const { confusion } = evaluation;
     const toAnswer = (count: number) => textsToAnswer(dataset, examples, { checkpoint, definition }, reading, count);
-    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
+    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, decoding };
     const written = await scoreGeneration(writer, await toAnswer(options.answers), null, { signal });
     const isPublic = options.data === null && registered === null;
     const shown =

@@ -117,10 +117,10 @@ export class RunEvaluator {
     { parameters }: Trained,
     isOwn: boolean,
   ): Promise<EvaluatedRows> {
-    const { session, tokenizer, toAnswer, initial } = this.#prepared;
+    const { session, tokenizer, toAnswer, initial, decoding } = this.#prepared;
     const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };
     const written = await scoreGeneration(
-      { session, tokenizer, parameters },
+      { session, tokenizer, parameters, decoding },
       toAnswer,
       isOwn ? initial : null,
       patience,

@@ -78,8 +78,10 @@ export async function scoreGeneration(
   const before = initial && (await regenerateResponses({ ...writer, parameters: initial }, texts, patience));
   const { withMarks, writtenMetrics } = await import('../../../ml/training/evaluation/generation-metrics.ts');
   const rows = answers.map((row, at) => ({ ...row, trivial: texts[at]?.trivial }));
-  if (!restatesInput(texts)) return writtenMetrics(rows, before, fields);
+  const decoded = writer.decoding === 'summary' && { decoding: writer.decoding };
+  if (!restatesInput(texts)) return { ...writtenMetrics(rows, before, fields), ...decoded };
   const { onHeartbeat } = patience;
   const checked = await withMarks(await withMarks(rows, 'wanted', onHeartbeat), 'written', onHeartbeat);
-  return writtenMetrics(checked, before && (await withMarks(before, 'written', onHeartbeat)), fields);
+  const checkedBefore = before && (await withMarks(before, 'written', onHeartbeat));
+  return { ...writtenMetrics(checked, checkedBefore, fields), ...decoded };
 }

@@ -30,6 +30,7 @@ import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { extractForms } from '../../../ml/tasks/fields/index.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
+import { chosenDecoding } from './chosen-decoding.ts';
 
 /**
  * Yields the output in pieces.
@@ -68,18 +69,19 @@ export async function* writeAnswer(
       const task =
         answerer.sidecar?.task ?? (definition.head.kind === 'languageModel' ? 'generation' : 'classification');
       const { system, thinking } = withSystem(answerer.sidecar ?? plainReading, task, options.system);
+      const profile = options.adapter === null ? null : await readProfile(adapterFolder(options.adapter));
+      const decoding = chosenDecoding(options.decoding, { ...answerer.sidecar, task }, profile);
       if (definition.head.kind === 'classification' || answerer.sidecar?.form) {
         yield* classesOf(question, answerer, { session, parameters: flat, warn }, signal);
         return;
       }
-      const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
+      const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, decoding };
       const { temperature, topP, seed } = options;
       const maxNewTokens = options.maxNewTokens ?? responseLimit(answerer.sidecar);
       const asked = askedText(question, checkpoint, { task, system, thinking });
       const how = { maxNewTokens, sampling: { temperature, topP }, seed };
       const { response, unfinished } = yield* streamAnswer(writer, asked, how, signal);
       if (unfinished) warn(unfinishedWarnings[unfinished]);
-      const profile = options.adapter === null ? null : await readProfile(adapterFolder(options.adapter));
       const checked = await checkIfRestated({ task, profile }, response, question);
       if (checked) onChecked(checked);
     } finally {

@@ -107,6 +107,7 @@ function fingerprintOf(job: PredictionJob): string {
     ...(model.extractor ? [model.form] : []),
     ...(maxNewTokens ? [maxNewTokens] : []),
     ...(hasSources ? ['sources'] : []),
+    ...(model.decoding === 'summary' ? ['summary'] : []),
   ]);
 }
 

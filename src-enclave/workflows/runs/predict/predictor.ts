@@ -23,6 +23,8 @@ import type { TrainedModel } from '../../../ml/tasks/task-kind.ts';
 import { readProfile } from './text-profile.ts';
 import { maskingFor } from '../../../common/schemas/tasks/fields/form.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
+import { chosenDecoding } from './chosen-decoding.ts';
+import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
 
 export type Predictor = TrainedModel & {
   /** How input texts are redacted. Null if they are not, because the model was trained on unredacted texts. */
@@ -44,6 +46,7 @@ type PredictorChoice = Pick<
   /** A system prompt that replaces the one used in training. */
   readonly system?: string | null;
   readonly maxNewTokens?: number | null;
+  readonly decoding?: Decoding | null;
 };
 
 /**
@@ -87,6 +90,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? maskingFor(sidecar?.form, { style }) : null),
       decision,
       maxNewTokens: choice.maxNewTokens ?? (sidecar?.whole && responseLimit(sidecar)),
+      decoding: chosenDecoding(choice.decoding, { ...sidecar, task }, profile),
       profile,
       checkpoint,
       session: new ModelSession(definition, executor),

@@ -20,6 +20,7 @@ import { evenlySpread } from '../../../ml/training/evaluation/evaluation.ts';
 import { restatesInput } from '../../../ml/training/grounding/restating.ts';
 import { completionStart } from '../../../ml/model/objectives/next-token.ts';
 import type { Unlikeness } from '../../../common/schemas/results/tried-models.ts';
+import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
 
 /** The minimum number of texts for a profile. The mean of fewer would reveal too much about each text. */
 const minProfiled = 50;
@@ -91,7 +92,11 @@ function spreadOf(values: readonly number[], minSd: number) {
 }
 
 /** Returns the profile of the training texts. Returns null if there are too few texts or if training used DP-SGD. */
-export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): TextProfile | null {
+export function profileOf(
+  texts: readonly EncodedText[],
+  isPrivate: boolean,
+  decoding: Decoding = 'plain',
+): TextProfile | null {
   if (isPrivate || texts.length < minProfiled) return null;
   const sums = noTexts();
   const measured = evenlySpread(texts, maxProfiled).map(measure);
@@ -102,6 +107,7 @@ export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): Te
   const isRestated = restatesInput(evenlySpread(texts, maxProfiled));
   return {
     ...(isRestated !== undefined && { restatesInput: isRestated }),
+    ...(decoding !== 'plain' && { decoding }),
     texts: sums.texts,
     tokens: typicalTokens(sums),
     words: sums.words.map((sum) => Math.round((1000 * sum) / sums.texts)),
