@@ -29,6 +29,8 @@ import { mergedSafetensors } from './safetensors.ts';
 import { writeFiles, type WriteControls, type WrittenFile } from './write-files.ts';
 import { expectSupport } from '../../common/schemas/tasks/index.ts';
 import { expectMayTake } from '../../ml/model/adapters/sealed-adapter.ts';
+import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
+import { readProfile } from '../runs/predict/text-profile.ts';
 
 const formats: Readonly<Record<ExportFormat, (job: ExportJob) => Exported>> = {
   gguf: mergedGguf,
@@ -96,7 +98,8 @@ export async function exportModel(
             sha256: await sha256OfFile(join(folder, weightsFileName)),
             result: await describeStoredResult(options.run ?? folderAround(folder)),
           };
-    const cautions = [...made.cautions, ...commonCautions(trained, precision)];
+    const profile = folder === null ? null : await readProfile(folder);
+    const cautions = [...made.cautions, ...commonCautions(trained, precision, profile?.decoding)];
     const card = release.card(formatCard({ ...made, cautions, trained, format, precision, adapter }));
     const named = [...made.files, fileOf('README.md', card)].map((file) => ({ ...file, name: nameOf(file.name) }));
     const files = await writeFiles({ folder: isFile ? dirname(out) : out, isShared: isFile }, named, {
@@ -138,8 +141,13 @@ function expectMergeable(
     throw cannotHold(format, `a trained ${adapterConfig.kind}`, fitsOnnx ? 'onnx' : null);
 }
 
-function commonCautions({ sidecar }: Trained, precision: Precision): readonly string[] {
+function commonCautions({ sidecar }: Trained, precision: Precision, decoding?: Decoding): readonly string[] {
   return [
+    ...(decoding === 'summary'
+      ? [
+          'Cloister decodes this model with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ, and long ones may repeat themselves.',
+        ]
+      : []),
     ...(sidecar?.masking
       ? [
           'The model was trained on texts with redacted identifiers. Cloister also redacts its inputs, but other programs do not, so redact texts before you pass them to the model.',

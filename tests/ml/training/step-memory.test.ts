@@ -187,5 +187,6 @@ it('estimates the duration only for a long training run', async () => {
   // Attention grows with the square.
   expect(await hours(30, 2000)).toMatch(/roughly 5\.2 hours/);
   expect(await hours(1)).toBeNull();
+  expect(await hours(6)).toMatch(/roughly 40 minutes on/);
   expect(await hours(30)).toMatch(/100,000 tokens takes roughly 3\.1 hours/);
 });

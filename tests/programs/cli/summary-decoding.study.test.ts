@@ -28,7 +28,7 @@ async function setUp() {
   return { folder, run: (line: string) => runHere(wordsOf(line), folder) };
 }
 
-it('decodes alike in the scores of a run, in evaluate, in generate and in predict', async () => {
+it('decodes alike in the scores of a run, in evaluate, in generate and in predict, and says so in an export', async () => {
   const { folder, run } = await setUp();
   const { test } = resultOf(await run(`train --task chat ${data} --model tiny --epochs 1 --out one`));
   expect(test).toMatchObject({ decoding: 'summary' });
@@ -52,6 +52,9 @@ it('decodes alike in the scores of a run, in evaluate, in generate and in predic
   writeFileSync(join(folder, 'new.csv'), `text\n${letter(17)}\n${letter(3)}\n`);
   await cloister(wordsOf('predict --data new.csv --text text --out said.csv'));
   expect(readFileSync(join(folder, 'said.csv'), 'utf8')).toContain(response);
+
+  await cliHere(wordsOf('export one --format safetensors --out merged'), folder, join(folder, 'store'));
+  expect(readFileSync(join(folder, 'merged/README.md'), 'utf8')).toContain('a penalty on repeated ones');
 });
 
 it('does not let the training rows choose under differential privacy', async () => {

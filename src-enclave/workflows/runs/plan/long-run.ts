@@ -2,7 +2,7 @@
 
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { sumBy } from '../../../common/base/sums.ts';
-import { formatCount, formatDuration } from '../../../reports/format.ts';
+import { formatCount } from '../../../reports/format.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { measurePace, tokenProducts, type Computer } from '../compute/measure-pace.ts';
 
@@ -28,9 +28,9 @@ export async function longRunMessage(
   if (products < fewProducts) return null;
   const seconds = products * (await paceOf(computer));
   if (seconds < longSeconds) return null;
-  const hours =
+  const duration =
     seconds < 3600
-      ? formatDuration(Math.round(seconds / 600) * 600)
+      ? `${Math.round(seconds / 600) * 10} minutes`
       : `${(seconds / 3600).toFixed(seconds < 36_000 ? 1 : 0)} hours`;
-  return `Training on ${formatCount(tokens)} tokens takes roughly ${hours} on this computer's CPU. You can stop the run and resume it later.`;
+  return `Training on ${formatCount(tokens)} tokens takes roughly ${duration} on this computer's CPU. You can stop the run and resume it later.`;
 }
