@@ -131,6 +131,34 @@ it('prompts that are prefilled in parts generate the same tokens together as alo
     expect(await written(generator, prompts.slice(row, row + 1), parameters, [], 4)).toEqual([together[row]]);
 });
 
+it.each([false, true])(
+  'computes fewer rows as texts end, and gives the others the same logits (int16: %s)',
+  async (isInt16) => {
+    const { definition, generator } = opened('gemma3', prefix, isInt16);
+    const { vocabSize } = definition.config;
+    const lengths = [1, 3, 1, 6, 1, 1, 3, 5, 1];
+    const prompts = lengths.map((_, row) => [3 + row, 20, 30 - row].slice(row % 3));
+    const decoded = async (dropsEnded: boolean) => {
+      const texts = generator.open(prompts, someParameters(definition), { maxNewTokens: 9 });
+      await texts.read(null);
+      const steps = [];
+      for (let step = 0; step < 6; step++) {
+        const next = lengths.map((length, row) => (step < length ? 5 + step + row : null));
+        if (dropsEnded) texts.dropEnded(next);
+        const logits = await texts.advance(next, null);
+        const open = next.flatMap((id, row) =>
+          id === null ? [] : [logits.slice(row * vocabSize, (row + 1) * vocabSize)],
+        );
+        steps.push({ open, values: texts.cache.inputs.get('pastKey.0')?.length ?? 0 });
+      }
+      return steps;
+    };
+    const [whole, shrunk] = [await decoded(false), await decoded(true)];
+    expect(shrunk.map(({ open }) => open)).toEqual(whole.map(({ open }) => open));
+    expect(shrunk.map(({ values }) => (9 * values) / (whole[0]?.values ?? 0))).toEqual([9, 4, 4, 2, 2, 2]);
+  },
+);
+
 describe('chooseToken', () => {
   const logits = Float32Array.of(0, 3, 2, -40);
   const drawn = (sampling: { temperature: number; topP: number }): ReadonlySet<number> => {

@@ -99,6 +99,7 @@ export class TextGenerator {
         if (next === null) return;
         yield next;
         if (written + 1 === texts.limit) return;
+        texts.dropEnded(next);
         output = await texts.advance(next, null, signal);
       }
     } finally {

@@ -10,11 +10,10 @@ import type { LayerRange } from '../../model/generation-programs.ts';
 
 export class KeyValueCache {
   readonly capacity: number;
-  /** The inputs `pastKey.K` and `pastValue.K` of each layer K, with the shape [batch, kv heads, capacity, head size]. */
-  readonly inputs: ReadonlyMap<string, Float32Array>;
   readonly #shape: KeyValueShape;
-  readonly #batch: number;
   readonly #layers: readonly number[];
+  #batch: number;
+  #inputs: ReadonlyMap<string, Float32Array>;
   #filling: IncrementalInputs;
 
   /** @param spare A cache that is no longer used. Its memory is reused, because V8 is slow to free shared memory. */
@@ -31,12 +30,27 @@ export class KeyValueCache {
       // Batches come in order of length, so a cache that has been outgrown once gets room for more.
       return sharedFloats(buffer ? Math.ceil(1.5 * length) : length).subarray(0, length);
     };
-    this.inputs = new Map(names.map((name) => [name, zeros(name)]));
+    this.#inputs = new Map(names.map((name) => [name, zeros(name)]));
     this.#filling = { id: randomUUID(), names, changes: 0, starts: new Int32Array(), length: 0 };
+  }
+
+  /** The inputs `pastKey.K` and `pastValue.K` of each layer K, with the shape [batch, kv heads, capacity, head size]. */
+  get inputs(): ReadonlyMap<string, Float32Array> {
+    return this.#inputs;
   }
 
   get filling(): IncrementalInputs {
     return this.#filling;
+  }
+
+  /** Shrinks the batch to these rows, which must be in ascending order. */
+  keep(rows: readonly number[]): void {
+    const length = this.#shape.keyValueHeads * this.capacity * this.#shape.headDim;
+    for (const values of this.#inputs.values())
+      for (const [place, row] of rows.entries()) values.copyWithin(place * length, row * length, (row + 1) * length);
+    this.#inputs = new Map([...this.#inputs].map(([name, values]) => [name, values.subarray(0, rows.length * length)]));
+    this.#batch = rows.length;
+    this.#filling = { ...this.#filling, id: randomUUID() };
   }
 
   /**

@@ -58,7 +58,9 @@ export class TextBatch {
   readonly cache: KeyValueCache;
   readonly #model: ReadingModel;
   readonly #prompts: readonly (readonly number[])[];
-  readonly #lengths: number[];
+  /** The number of tokens of each text that is still computed, and its row in the whole batch. */
+  #lengths: number[];
+  #rows: readonly number[];
   /**
    * The number of cache positions before the text. Prompt tuning's virtual tokens are cached like real ones, whereas a prefix's keys and
    * values come from the adapter.
@@ -78,6 +80,7 @@ export class TextBatch {
     this.#model = model;
     this.#prompts = prompts;
     this.#lengths = Array.from({ length: batch }, (_, row) => prompts[row]?.length ?? 1);
+    this.#rows = [...this.#lengths.keys()];
     this.#before = adapterConfig.kind === 'prompt' ? virtualTokens : 0;
     // `feed` also stores the padding after a text's tokens.
     const room = sizes.feedsSeveral ? sizes.maxNewTokens + maxFedTokens : this.limit;
@@ -103,11 +106,15 @@ export class TextBatch {
     return logits.subarray(0, batch * vocabSize);
   }
 
-  #passes(): Passes {
+  get #isCut(): boolean {
     const { definition, layers } = this.#model;
+    return layers.to - layers.from < definition.config.layers;
+  }
+
+  #passes(): Passes {
     const [batch, tokens] = this.shape;
     // In a split model, all prompts cross the cut in one message, and the other side does not know their tokens.
-    if (layers.to - layers.from < definition.config.layers) return { together: batch, shared: 0 };
+    if (this.#isCut) return { together: batch, shared: 0 };
     const evenly = (most: number): number => Math.ceil(batch / Math.ceil(batch / Math.max(1, Math.floor(most))));
     const shared = sharedLength(this.#prompts);
     const fitting = Math.max(promptTokensPerPass - shared, shared) / Math.max(1, tokens - shared);
@@ -163,10 +170,33 @@ export class TextBatch {
     hidden: Float32Array | null,
     signal?: AbortSignal,
   ): Promise<Float32Array> {
-    const tokens = this.#lengths.map((_, row) => [next[row] ?? 0]);
+    const own = this.#rows.map((row) => next[row] ?? null);
+    const tokens = own.map((id) => [id ?? 0]);
     const output = await this.#advance(tokens, 1, undefined, hidden, signal);
-    for (const [row, id] of next.entries()) if (id !== null) this.#lengths[row] = (this.#lengths[row] ?? 0) + 1;
-    return output;
+    for (const [place, id] of own.entries()) if (id !== null) this.#lengths[place] = (this.#lengths[place] ?? 0) + 1;
+    if (own.length === this.shape[0]) return output;
+    const width = output.length / own.length;
+    const all = new Float32Array(this.shape[0] * width);
+    for (const [place, row] of this.#rows.entries())
+      all.set(output.subarray(place * width, (place + 1) * width), row * width);
+    return all;
+  }
+
+  /**
+   * Stops computing the texts whose next token is null, once they are half of the batch. `advance` then returns zeros for them, and `feed`
+   * must not be used. A split model keeps its batch, which both sides must agree on.
+   */
+  dropEnded(next: readonly (number | null)[]): void {
+    const isOpen = (place: number): boolean => (next[this.#rows[place] ?? -1] ?? null) !== null;
+    const places = [...this.#rows.keys()];
+    const open = places.filter(isOpen);
+    // Powers of two need few programs. ONNX Runtime would round a single row differently.
+    const size = Math.max(2, 2 ** Math.ceil(Math.log2(open.length)));
+    if (this.#isCut || 2 * size > places.length) return;
+    const kept = [...open, ...places.filter((place) => !isOpen(place))].slice(0, size).toSorted((a, b) => a - b);
+    this.cache.keep(kept);
+    this.#lengths = kept.map((place) => this.#lengths[place] ?? 0);
+    this.#rows = kept.map((place) => this.#rows[place] ?? 0);
   }
 
   /**
@@ -194,7 +224,7 @@ export class TextBatch {
   ): Promise<Float32Array> {
     const { definition, layers } = this.#model;
     const { virtualTokens, config } = definition;
-    const [[batch], { capacity }] = [this.shape, this.cache];
+    const [batch, { capacity }] = [this.#rows.length, this.cache];
     const lengthOf = (row: number): number => this.#lengths[row] ?? 0;
     const [ids, mask] = [new Int32Array(batch * tokens), new Int32Array(batch * (capacity + tokens))];
     for (const [row, own] of fresh.entries()) {
