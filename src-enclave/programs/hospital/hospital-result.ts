@@ -49,6 +49,7 @@ import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
 import { countedRows } from './independent-rows.ts';
 import { writeMemorisation } from '../../ml/model/adapters/memorisation-file.ts';
 import { testMemorisation } from '../../ml/training/evaluation/memorisation.ts';
+import { noKnownResponses, type KnownResponses } from '../../workflows/runs/evaluation/score-generation.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -194,12 +195,13 @@ export class HospitalResult {
         await testMemorisation(model.session(), parameters, model, { signal: this.#surroundings.signal }),
       );
     if (!job.evaluatesShared || model.test.length === 0) return null;
-    const { judgement, ...tested } = await this.#test(model, published, decision);
+    const known = noKnownResponses();
+    const { judgement, ...tested } = await this.#test(model, published, decision, known);
     this.#checkLabels(judgement, 'test');
     const counted = countedRows(this.#opened).model;
     if (counted === model) return tested;
     const contenders = async () =>
-      counted.test.length === 0 ? {} : await (await this.#test(counted, published, decision)).contenders();
+      counted.test.length === 0 ? {} : await (await this.#test(counted, published, decision, known)).contenders();
     return { ...tested, contenders };
   }
 
@@ -219,6 +221,7 @@ export class HospitalResult {
     model: HospitalModel,
     published: PublishedModel & { readonly parameters: Float32Array },
     decision: Decision | null,
+    known: KnownResponses,
   ): Promise<TestedResult & { readonly judgement: Judgement }> {
     const [{ invitation }, { signal }, shared] = [this.#opened, this.#surroundings, published.decision];
     const { evaluation, judgement, baseline } = await testShared(
@@ -227,6 +230,7 @@ export class HospitalResult {
       { ...published, decision },
       this.#isPrivate,
       signal,
+      known,
     );
     const linear = published.linear && (await this.#testLinearStage(published.linear, model));
     const metrics = {

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { withUntrainedPerplexity } from '../../workflows/runs/evaluation/perplexity-comparison.ts';
 import type { Metrics } from '../../common/schemas/results/metrics.ts';
-import { scoreGeneration } from '../../workflows/runs/evaluation/score-generation.ts';
+import { scoreGeneration, type KnownResponses } from '../../workflows/runs/evaluation/score-generation.ts';
 import { withholdBaseline } from '../../common/schemas/results/withheld-baseline.ts';
 import { besideWords, judgeWords } from '../../ml/training/evaluation/baseline.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
@@ -56,9 +56,10 @@ export async function answersOf(
   parameters: Float32Array,
   initial: Float32Array | null,
   signal: AbortSignal,
+  known?: KnownResponses,
 ): Promise<Partial<Metrics>> {
   const writer = { session: session(), tokenizer: checkpoint.tokenizer(), parameters, decoding };
-  return await scoreGeneration(writer, toAnswer, initial, { signal }, jsonFields);
+  return await scoreGeneration(writer, toAnswer, initial, { signal }, jsonFields, known);
 }
 
 /** @param isPrivate With differential privacy there is no baseline, because it would be fitted on the training rows without noise. */
@@ -68,6 +69,7 @@ export async function testShared(
   { parameters, decision, baseline: shared }: Pick<Learned, 'parameters' | 'decision' | 'baseline'>,
   isPrivate: boolean,
   signal: AbortSignal,
+  known: KnownResponses,
 ): Promise<{ readonly evaluation: Evaluation; readonly judgement: Judgement; readonly baseline: Judgement | null }> {
   const { test, initial } = model;
   const judgement = await judge(parameters, test, decision);
@@ -75,7 +77,13 @@ export async function testShared(
   const own = isPrivate ? withholdBaseline(judgement.metrics) : judgement.metrics;
   const metrics = baseline === null ? own : besideWords(judgement, baseline, model);
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
-  const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);
+  const written = await answersOf(
+    model,
+    parameters,
+    model.toAnswer.length === 0 ? null : await initial(),
+    signal,
+    known,
+  );
   const beside = await withUntrainedPerplexity(metrics, { parameters, initial, evaluate });
   const all = { ...beside, ...written, ...leakageMetrics(model.leaked, judgement, test) };
   return { evaluation: { confusion: judgement.confusion, metrics: all }, judgement, baseline };

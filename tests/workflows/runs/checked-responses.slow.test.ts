@@ -6,7 +6,7 @@ import type { Example } from '../../../src-enclave/data/rows/task-data.ts';
 import { encodeExamples } from '../../../src-enclave/ml/tasks/index.ts';
 import { chat } from '../../../src-enclave/programs/desktop/models/chat.ts';
 import { tryCase } from '../../../src-enclave/programs/desktop/models/try-it.ts';
-import { scoreGeneration } from '../../../src-enclave/workflows/runs/evaluation/score-generation.ts';
+import { noKnownResponses, scoreGeneration } from '../../../src-enclave/workflows/runs/evaluation/score-generation.ts';
 import { unsupportedWarnings } from '../../../src-enclave/workflows/runs/plan/run-warnings.ts';
 import { predictTexts } from '../../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
@@ -88,4 +88,23 @@ it.each([
   ];
   const { texts } = encodeExamples([example], tokenizer, model.checkpoint.config, model);
   expect((await scoreGeneration({ ...model, tokenizer }, texts, null, {})).unsupported).toEqual(unsupported);
+});
+
+it('scores a subset of the rows without generating their responses again', async () => {
+  const model = await scriptedModel();
+  const writer = { ...model, tokenizer: model.checkpoint.tokenizer() };
+  const examples = [response, 'Fine.'].map((answer, row) => ({
+    row,
+    first: report,
+    second: null,
+    label: null,
+    answer,
+  }));
+  const { texts } = encodeExamples(examples, writer.tokenizer, model.checkpoint.config, model);
+  const known = noKnownResponses();
+  const scored = (count: number) => scoreGeneration(writer, texts.slice(0, count), model.initial, {}, [], known);
+  expect(await scored(2)).toMatchObject({ answers: 2, rouge1: 0.5 });
+  const generate = vi.spyOn(model.session.generator, 'generate').mockClear();
+  expect(await scored(1)).toMatchObject({ answers: 1, rouge1: 1, untrained: { rouge1: 1 } });
+  expect(generate).not.toHaveBeenCalled();
 });

@@ -18,7 +18,7 @@ import {
   type ProgressOptions,
   type Writer,
 } from '../../../ml/training/generation/answers.ts';
-import type { Trivial } from '../../../ml/training/evaluation/generation-metrics.ts';
+import type { Answered, Trivial } from '../../../ml/training/evaluation/generation-metrics.ts';
 import { normaliseAnswer } from '../../../ml/training/evaluation/text-metrics.ts';
 import { restatesInput } from '../../../ml/training/grounding/restating.ts';
 import { encodeRows } from '../encode-rows.ts';
@@ -61,10 +61,29 @@ export async function textsToAnswer(
   }));
 }
 
+/** The responses that one model has generated after and before training, by text. They are patient data. */
+export type KnownResponses = Readonly<Record<'trained' | 'initial', Map<EncodedText, Answered>>>;
+
+export const noKnownResponses = (): KnownResponses => ({ trained: new Map(), initial: new Map() });
+
+/** Returns the response to each text. It generates those that `known` lacks, and adds them to it. */
+async function responsesTo(
+  writer: Writer,
+  texts: readonly EncodedText[],
+  known: Map<EncodedText, Answered>,
+  patience: ProgressOptions,
+): Promise<readonly Answered[]> {
+  const missing = texts.filter((text) => !known.has(text));
+  for (const [at, row] of (await regenerateResponses(writer, missing, patience)).entries())
+    known.set(expectDefined(missing[at], 'text'), row);
+  return texts.map((text) => expectDefined(known.get(text), 'response'));
+}
+
 /**
  * Returns the metrics of the generated responses, or an empty object if there are no texts.
  * @param initial The parameters before training, to compare with. Null skips the comparison.
  * @param fields The JSON fields whose counts a study adds up.
+ * @param known Share this between calls that score the same model on overlapping texts.
  */
 export async function scoreGeneration(
   writer: Writer,
@@ -72,10 +91,11 @@ export async function scoreGeneration(
   initial: Float32Array | null,
   patience: ProgressOptions,
   fields: readonly string[] = [],
+  known = noKnownResponses(),
 ): Promise<Partial<Metrics>> {
   if (texts.length === 0) return {};
-  const answers = await regenerateResponses(writer, texts, patience);
-  const before = initial && (await regenerateResponses({ ...writer, parameters: initial }, texts, patience));
+  const answers = await responsesTo(writer, texts, known.trained, patience);
+  const before = initial && (await responsesTo({ ...writer, parameters: initial }, texts, known.initial, patience));
   const { withMarks, writtenMetrics } = await import('../../../ml/training/evaluation/generation-metrics.ts');
   const rows = answers.map((row, at) => ({ ...row, trivial: texts[at]?.trivial }));
   const decoded = writer.decoding === 'summary' && { decoding: writer.decoding };
