@@ -75,5 +75,10 @@ it.each([
     typeIds: [],
     target: { kind: 'completion', start: ids.length },
   };
-  expect(decodingFor(Array<EncodedText>(count).fill(text), tokenizer)).toBe(decoding);
+  expect(
+    decodingFor(
+      Array.from({ length: count }, () => text),
+      tokenizer,
+    ),
+  ).toBe(decoding);
 });

@@ -101,6 +101,18 @@ it('resumes a run of release 0.4.0 with the redaction that it began with', async
   expect(await masking()).toEqual({ style: 'words', version: '3.1.0' });
 });
 
+it('resumes a run of release 0.4.0 with a warning if that release redacted more words', async () => {
+  const { out, options, unsay } = await setUp();
+  // The name column's extra redactions stand in for the words of speech that release 0.4.0 redacted.
+  await run(options({ maskIdentifiers: true }), 12);
+  unsay('options.json', /^masksOwnIdentifiers$/);
+  const plan = join(out, 'plan.json');
+  writeFileSync(plan, readFileSync(plan, 'utf8').replace(`"${identifierCheckVersion}"`, '"3.1.0"'));
+  const events = await run(options({ resume: out }));
+  expect(events.at(-1)).toMatchObject({ kind: 'result', resumed: true });
+  expect(events.filter((event) => event.kind === 'warning' && event.code === 'masked-anew')).toHaveLength(1);
+});
+
 it.each([true, false])(
   'generate redacts its question if the training texts were redacted: %s',
   async (maskIdentifiers) => {
