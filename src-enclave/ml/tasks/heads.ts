@@ -1,8 +1,8 @@
-// The tasks as a server knows them. It creates heads and evaluates logits, but never runs the extractors that fill forms from letters.
+// The tasks as a server knows them. It creates heads and evaluates logits, but never writes responses or fills forms from letters.
 
 import type { Task } from '../../common/schemas/tasks/index.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
-import { chat, generation, pretraining } from './generation/index.ts';
+import { languageModelHead } from './generation/head.ts';
 import { singleLabel } from './single-label/index.ts';
 import { spans } from './spans/index.ts';
 import type { TaskKind } from './task-kind.ts';
@@ -10,18 +10,21 @@ import { multiLabel } from './multi-label/index.ts';
 import { fieldsHead } from './fields/head.ts';
 import { targetedEvaluator } from './single-label/target-sensitivity.ts';
 
-export const logitKinds: Readonly<Record<Exclude<Task, 'fields'>, TaskKind>> = {
+export const logitKinds = {
   classification: singleLabel,
   pair: singleLabel,
   context: singleLabel,
-  generation,
-  chat,
-  pretraining,
   'multi-label': multiLabel,
   spans,
 };
 
-const heads = { ...logitKinds, fields: fieldsHead };
+const heads = {
+  ...logitKinds,
+  generation: languageModelHead,
+  chat: languageModelHead,
+  pretraining: languageModelHead,
+  fields: fieldsHead,
+};
 
 export const newHeadOf = (task: Task): TaskKind['head'] => heads[task].head;
 

@@ -9,12 +9,13 @@ import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import type { TaskKind } from './task-kind.ts';
 import { fields } from './fields/index.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
+import { chat, generation, pretraining } from './generation/index.ts';
 import { logitKinds } from './heads.ts';
 import { positiveByName } from '../../common/schemas/study/positive-label.ts';
 import { singleLabelEvaluator } from './single-label/evaluator.ts';
 import { targetedEvaluator } from './single-label/target-sensitivity.ts';
 
-const kinds: Readonly<Record<Task, TaskKind>> = { ...logitKinds, fields };
+const kinds: Readonly<Record<Task, TaskKind>> = { ...logitKinds, generation, chat, pretraining, fields };
 
 export const kindOf = (task: Task): TaskKind => kinds[task];
 

@@ -3,11 +3,11 @@
 
 import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
 import { isEncoder } from '../../model/config.ts';
-import { unreadOf } from '../../training/evaluation/evaluation.ts';
 import { writeAnswers } from '../../training/generation/answers.ts';
 import { defaultResponseTokens } from '../../training/generation/response-length.ts';
 import type { TaskKind } from '../task-kind.ts';
 import { encodeAnswer, encodeConversation, encodePlainText } from './encode.ts';
+import { languageModelHead } from './head.ts';
 
 const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
@@ -15,15 +15,7 @@ const writing = (encode: TaskKind['encode']): TaskKind => ({
     throw sharedFailure('model-unsupported', 'encoderCannotGenerate');
   },
   anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),
-  head: () => ({ kind: 'languageModel' }),
-  evaluator: (labels) => ({
-    labels,
-    judge: (_logits, texts, _decision, loss = Number.NaN) => {
-      const metrics = { examples: texts.length, loss, perplexity: Math.exp(loss), ...unreadOf(texts) };
-      return { metrics, confusion: null, logits: [], probabilities: [], said: [] };
-    },
-    fitDecision: () => null,
-  }),
+  ...languageModelHead,
   predict: async (model, batch, signal) => {
     const writer = { ...model, tokenizer: model.checkpoint.tokenizer() };
     const room = model.maxNewTokens ?? (model.whole ? defaultResponseTokens : Math.floor(model.maxTokens / 2));
