@@ -127,7 +127,9 @@ function createRate(nowMs: () => number): (transfer: Transfer) => string {
     const rate = seconds > 0 ? (doneBytes - firstBytes) / seconds : 0;
     const parts = [`${format(doneBytes)} of ${format(totalBytes)}`];
     const left = secondsLeft === undefined ? (totalBytes - doneBytes) / rate : secondsLeft;
-    if (rate > 0 && left !== null) parts.push(`${format(rate)}/s`, describeLeft(left));
+    // A slower rate would be rounded to zero.
+    if (rate >= 1 && left !== null) parts.push(`${format(rate)}/s`);
+    if (rate > 0 && left !== null) parts.push(describeLeft(left));
     return parts.join(', ');
   };
 }

@@ -170,6 +170,16 @@ describe('progress', () => {
     ]);
   });
 
+  it('omits a rate that would be rounded to zero', () => {
+    const context = fakeContext();
+    const presenter = createTransferPresenter(context, false);
+    for (const done of [1, 2]) {
+      context.clock.ms = (done - 1) * 10_000;
+      presenter.show({ ...transfer(done), totalBytes: 4 });
+    }
+    expect(context.stdout.lines.at(-1)).toMatch(/^Downloading a\.gguf: 50%, [^,/]+, 20 s left$/);
+  });
+
   it('is one object a second with --json, and one for each phase', () => {
     const context = fakeContext();
     const presenter = createTransferPresenter(context, true);
