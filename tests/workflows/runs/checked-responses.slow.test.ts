@@ -2,11 +2,16 @@
 
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Example } from '../../../src-enclave/data/rows/task-data.ts';
+import { conversationText } from '../../../src-enclave/data/rows/conversation.ts';
+import { loadDataset, type Example } from '../../../src-enclave/data/rows/task-data.ts';
 import { encodeExamples } from '../../../src-enclave/ml/tasks/index.ts';
 import { chat } from '../../../src-enclave/programs/desktop/models/chat.ts';
 import { tryCase } from '../../../src-enclave/programs/desktop/models/try-it.ts';
-import { noKnownResponses, scoreGeneration } from '../../../src-enclave/workflows/runs/evaluation/score-generation.ts';
+import {
+  noKnownResponses,
+  scoreGeneration,
+  textsToAnswer,
+} from '../../../src-enclave/workflows/runs/evaluation/score-generation.ts';
 import { unsupportedWarnings } from '../../../src-enclave/workflows/runs/plan/run-warnings.ts';
 import { predictTexts } from '../../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
@@ -107,4 +112,18 @@ it('scores a subset of the rows without generating their responses again', async
   const generate = vi.spyOn(model.session.generator, 'generate').mockClear();
   expect(await scored(1)).toMatchObject({ answers: 1, rouge1: 1, untrained: { rouge1: 1 } });
   expect(generate).not.toHaveBeenCalled();
+});
+
+it('leaves the system prompt out of the response that copies the input', async () => {
+  const [model, folder] = [await scriptedModel(), temporaryFolder()];
+  await writeChats(folder);
+  const columns = { task: 'chat', text: 'conversation', answer: 'completion' } as const;
+  const dataset = await loadDataset({ path: join(folder, 'rows.jsonl'), ...columns, split: '80/10/10', seed: 1 });
+  const first = conversationText([
+    { role: 'system', content: 'Summarise.' },
+    { role: 'user', content: report },
+  ]);
+  const examples = [{ row: 0, first, second: null, label: null, answer: response }];
+  const texts = await textsToAnswer(dataset, examples, { ...model, definition: model.session.definition }, model, 1);
+  expect(texts.map(({ trivial }) => trivial?.copy)).toEqual([report]);
 });

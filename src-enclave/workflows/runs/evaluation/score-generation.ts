@@ -4,7 +4,7 @@
 import { expectDefined } from '../../../common/base/expect.ts';
 import { groupBy } from '../../../common/base/group-by.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
-import { responseIn, saidIn } from '../../../data/rows/conversation.ts';
+import { messagesIn, responseIn } from '../../../data/rows/conversation.ts';
 import type { Example, TaskDataset } from '../../../data/rows/task-data.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
@@ -37,6 +37,12 @@ function commonestResponse(examples: readonly Example[]): string | null {
   return commonest[1] ?? null;
 }
 
+/** Returns the input as a response. A system prompt is an instruction, and copying it too would weaken this baseline. */
+const copyOf = ({ first }: Example): string =>
+  messagesIn(first)
+    .flatMap(({ role, content }) => (role === 'system' ? [] : [content]))
+    .join('\n\n');
+
 /** Encodes at most `count` evenly spaced examples for generation. Returns an empty list for a classifier and for a form. */
 export async function textsToAnswer(
   dataset: TaskDataset,
@@ -57,7 +63,7 @@ export async function textsToAnswer(
   const commonest = commonestResponse(examples);
   return texts.map((text, at) => ({
     ...text,
-    trivial: { copy: saidIn(expectDefined(test[at], 'row').first), commonest },
+    trivial: { copy: copyOf(expectDefined(test[at], 'row')), commonest },
   }));
 }
 
