@@ -310,10 +310,10 @@ async function rowsFor(
       ? (await encode({ validation: validationShare(examples.validation, place, hospitals.length) })).validation.texts
       : validation,
     toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),
-    decoding:
-      (privacy ?? job.privacy) || recipe.form
-        ? 'plain'
-        : decodingFor(job.validates ? encoded.test.texts : train, checkpoint.tokenizer()),
+    decoding: decodingFor(job.validates ? encoded.test.texts : train, checkpoint.tokenizer(), {
+      isPrivate: Boolean(privacy ?? job.privacy),
+      fillsForm: Boolean(recipe.form),
+    }),
     jsonFields: counts?.jsonFields ?? [],
     validation,
     test: encoded.test.texts,

@@ -30,7 +30,7 @@ import { writeFiles, type WriteControls, type WrittenFile } from './write-files.
 import { expectSupport } from '../../common/schemas/tasks/index.ts';
 import { expectMayTake } from '../../ml/model/adapters/sealed-adapter.ts';
 import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
-import { readProfile } from '../runs/predict/text-profile.ts';
+import { readResponseProfile } from '../runs/predict/chosen-decoding.ts';
 
 const formats: Readonly<Record<ExportFormat, (job: ExportJob) => Exported>> = {
   gguf: mergedGguf,
@@ -98,7 +98,7 @@ export async function exportModel(
             sha256: await sha256OfFile(join(folder, weightsFileName)),
             result: await describeStoredResult(options.run ?? folderAround(folder)),
           };
-    const profile = folder === null ? null : await readProfile(folder);
+    const { profile, warning } = await readResponseProfile(folder, opened.sidecar?.task);
     const cautions = [...made.cautions, ...commonCautions(trained, precision, profile?.decoding)];
     const card = release.card(formatCard({ ...made, cautions, trained, format, precision, adapter }));
     const named = [...made.files, fileOf('README.md', card)].map((file) => ({ ...file, name: nameOf(file.name) }));
@@ -106,7 +106,8 @@ export async function exportModel(
       ...controls,
       beforeShown: async ([weights]) => await release.log(expectDefined(weights, 'weights')),
     });
-    return { format, precision, files, warnings: [...cautions, ...release.warnings] };
+    const warnings = [...cautions, ...(warning === undefined ? [] : [warning]), ...release.warnings];
+    return { format, precision, files, warnings };
   };
   try {
     const object =

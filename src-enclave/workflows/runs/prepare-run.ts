@@ -411,8 +411,7 @@ async function prepareWith(
     hospitalRows: parts && new Map(sites.map(({ id, rows }) => [id, rows])),
     initial,
     toAnswer,
-    // Under differential privacy, the training rows must not decide anything else about the model.
-    decoding: privacy || reading.form ? 'plain' : decodingFor(texts.train, tokenizer),
+    decoding: decodingFor(texts.train, tokenizer, { isPrivate: Boolean(privacy), fillsForm: Boolean(reading.form) }),
     tokenizer,
     frozen: recipe.headFirst === null ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,

@@ -45,18 +45,21 @@ it.each(['note_id', undefined])('recognises the letters of release 0.4.0 with th
   expect(await site.add([amended], { replacesTexts: true })).toMatchObject({ unchanged: 0 });
 });
 
-it('recognises a transcript of release 0.4.0, which redacted the first word of a turn', async () => {
-  const transcripts = (reply: string): Letter[] =>
-    letters(0, 20).map((row, at) => ({ ...row, note: `Doctor: Do you take ${at} mg?\nPatient: ${reply}` }));
-  const site = await growingDataset({ rows: transcripts('[NAME], yes.'), fields: { recordId: 'note_id' } });
-  site.data.vault.database.run(
-    `update dataset_version set card = json_set(card, '$.identifiers.version', '3.1.0')`,
-    [],
-  );
-  expect(await site.add(transcripts('Oh, yes.'))).toMatchObject({ added: 0, changed: 0, unchanged: 20 });
-  // The stored placeholder could also stand for the inserted word.
-  expect(await site.add(transcripts('Oh no, yes.'), { replacesTexts: true })).toMatchObject({ unchanged: 0 });
-});
+// The stored placeholder could also stand for the word that the second reply inserts.
+it.each(['Oh, no.', 'Oh no, yes.'])(
+  'recognises a transcript of release 0.4.0, unless its reply becomes "%s"',
+  async (changed) => {
+    const transcripts = (reply: string): Letter[] =>
+      letters(0, 20).map((row, at) => ({ ...row, note: `Doctor: Do you take ${at} mg?\nPatient: ${reply}` }));
+    const site = await growingDataset({ rows: transcripts('[NAME], yes.'), fields: { recordId: 'note_id' } });
+    site.data.vault.database.run(
+      `update dataset_version set card = json_set(card, '$.identifiers.version', '3.1.0')`,
+      [],
+    );
+    expect(await site.add(transcripts('Oh, yes.'))).toMatchObject({ added: 0, changed: 0, unchanged: 20 });
+    expect(await site.add(transcripts(changed), { replacesTexts: true })).toMatchObject({ unchanged: 0 });
+  },
+);
 
 it('keeps the stored redaction if a later file lacks the name column', async () => {
   const site = await growingDataset({ rows: namedRows() });

@@ -79,6 +79,7 @@ it.each([
     decodingFor(
       Array.from({ length: count }, () => text),
       tokenizer,
+      { isPrivate: false, fillsForm: false },
     ),
   ).toBe(decoding);
 });

@@ -55,6 +55,18 @@ it('decodes alike in the scores of a run, in evaluate, in generate and in predic
 
   await cliHere(wordsOf('export one --format safetensors --out merged'), folder, join(folder, 'store'));
   expect(readFileSync(join(folder, 'merged/README.md'), 'utf8')).toContain('a penalty on repeated ones');
+
+  // These three commands did not read the profile in release 0.4.0, so a damaged one must not stop them.
+  writeFileSync(join(folder, 'one/adapter/text-profile.json'), '{');
+  for (const words of [
+    wordsOf(`evaluate --task chat ${data} --adapter one`),
+    ['generate', letter(3), ...wordsOf('--adapter one --threads 1 --max-new-tokens 12')],
+    wordsOf('export one --format safetensors --out merged-again'),
+  ]) {
+    const outcome = await cliHere(words, folder, join(folder, 'store'));
+    expect(outcome).toMatchObject({ exitCode: 0 });
+    expect(JSON.stringify(outcome)).toContain('text-profile.json in adapter is damaged');
+  }
 });
 
 it('does not let the training rows choose under differential privacy', async () => {

@@ -11,6 +11,7 @@ import { jsonIn } from '../evaluation/text-metrics.ts';
 import { restatesInput } from '../grounding/restating.ts';
 
 type Decoder = Pick<TextTokenizer, 'decode'>;
+type DecodingModel = { readonly isPrivate: boolean; readonly fillsForm: boolean };
 
 /** The amount that is added to the logit of every token of the prompt. */
 const inputBias = 1;
@@ -30,7 +31,9 @@ const minResponseTokens = 8;
 const maxShareOfPrompt = 0.5;
 
 /** Returns `summary` if the responses of the training texts are prose that shortens the input. */
-export function decodingFor(texts: readonly EncodedText[], tokenizer: Decoder): Decoding {
+export function decodingFor(texts: readonly EncodedText[], tokenizer: Decoder, model: DecodingModel): Decoding {
+  // Under differential privacy, the training rows must not decide anything else about the model.
+  if (model.isPrivate || model.fillsForm) return 'plain';
   const sample = evenlySpread(texts, examined.max);
   if (sample.length < examined.min || !restatesInput(sample)) return 'plain';
   const responses = sample.map((text) => Array.from(text.ids).slice(completionStart(text)));
@@ -54,11 +57,15 @@ export function summaryAdjustment(
   tokenizer: Decoder,
 ): (logits: Float32Array, written: readonly number[]) => void {
   const favoured = new Set([...prompt, ...stopIds]);
+  const penalties = new Map<number, number>();
   return (logits, written) => {
     for (const id of favoured) logits[id] = (logits[id] ?? 0) + inputBias;
     // A penalty after a number could change its unit.
     if (/\d$/u.test(tokenizer.decode(written.slice(-1)))) return;
-    for (const id of written.slice(-penaltyWindow))
-      if (isPenalised(id, tokenizer)) logits[id] = (logits[id] ?? 0) - frequencyPenalty;
+    for (const id of written.slice(-penaltyWindow)) {
+      const penalty = penalties.get(id) ?? (isPenalised(id, tokenizer) ? frequencyPenalty : 0);
+      penalties.set(id, penalty);
+      logits[id] = (logits[id] ?? 0) - penalty;
+    }
   };
 }

@@ -35,9 +35,7 @@ import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import { versionWithoutOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
-import { chosenDecoding } from '../predict/chosen-decoding.ts';
-import { readProfile } from '../predict/text-profile.ts';
-import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
+import { chosenDecoding, readResponseProfile } from '../predict/chosen-decoding.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -83,7 +81,8 @@ export async function* evaluate(
       `The adapter was trained for the task ${sidecar.task}, not ${options.task}. Pass --task ${sidecar.task} and the columns that this task needs.`,
     );
   }
-  const profile = options.adapter === null ? null : await readProfile(adapterFolder(options.adapter));
+  const { profile, warning } = await readResponseProfile(options.adapter, options.task);
+  if (warning !== undefined) yield { kind: 'warning', code: 'profile-damaged', message: warning };
   const decoding = chosenDecoding(options.decoding, { ...sidecar, task: options.task }, profile);
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
   const isSample = options.data === null && options.dataset === null;

@@ -16,9 +16,7 @@ import { readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { openInferenceModel, type InferenceModel } from '../open-adapter.ts';
 import { plainReading } from '../../../common/options/reading.ts';
 import type { CheckedResponse } from '../../../common/schemas/results/generation-metrics.ts';
-import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { checkIfRestated } from './check-if-restated.ts';
-import { readProfile } from './text-profile.ts';
 import { askedText } from './encode-prompt.ts';
 import { truncatedQuestionMessage, unfinishedWarnings } from '../plan/run-warnings.ts';
 import { markedUp } from '../../../common/schemas/tasks/spans/offsets.ts';
@@ -30,7 +28,7 @@ import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { extractForms } from '../../../ml/tasks/fields/index.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
-import { chosenDecoding } from './chosen-decoding.ts';
+import { chosenDecoding, readResponseProfile } from './chosen-decoding.ts';
 
 /**
  * Yields the output in pieces.
@@ -69,7 +67,8 @@ export async function* writeAnswer(
       const task =
         answerer.sidecar?.task ?? (definition.head.kind === 'languageModel' ? 'generation' : 'classification');
       const { system, thinking } = withSystem(answerer.sidecar ?? plainReading, task, options.system);
-      const profile = options.adapter === null ? null : await readProfile(adapterFolder(options.adapter));
+      const { profile, warning } = await readResponseProfile(options.adapter, task);
+      if (warning !== undefined) warn(warning);
       const decoding = chosenDecoding(options.decoding, { ...answerer.sidecar, task }, profile);
       if (definition.head.kind === 'classification' || answerer.sidecar?.form) {
         yield* classesOf(question, answerer, { session, parameters: flat, warn }, signal);

@@ -5,7 +5,7 @@
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
-import { orFail } from '../../../common/base/failure.ts';
+import { Failure, orFail } from '../../../common/base/failure.ts';
 import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
 import { dot, meanOf } from '../../../common/base/sums.ts';
 import { failureMessage } from '../../../common/i18n/failure-messages.ts';
@@ -91,6 +91,13 @@ function spreadOf(values: readonly number[], minSd: number) {
   return { mean: Number(mean.toFixed(3)), sd: Number(sd.toFixed(3)) };
 }
 
+const storedDecoding = (decoding: Decoding) => (decoding === 'plain' ? {} : { decoding });
+
+/** Returns the same profile for a model that decodes in the given way. */
+export function withDecoding({ decoding: _earlier, ...profile }: TextProfile, decoding: Decoding): TextProfile {
+  return { ...profile, ...storedDecoding(decoding) };
+}
+
 /** Returns the profile of the training texts. Returns null if there are too few texts or if training used DP-SGD. */
 export function profileOf(
   texts: readonly EncodedText[],
@@ -107,7 +114,7 @@ export function profileOf(
   const isRestated = restatesInput(evenlySpread(texts, maxProfiled));
   return {
     ...(isRestated !== undefined && { restatesInput: isRestated }),
-    ...(decoding !== 'plain' && { decoding }),
+    ...storedDecoding(decoding),
     texts: sums.texts,
     tokens: typicalTokens(sums),
     words: sums.words.map((sum) => Math.round((1000 * sum) / sums.texts)),
@@ -174,4 +181,16 @@ export async function readProfile(folder: string): Promise<TextProfile | null> {
   if (text === null) return null;
   const damaged = failureMessage('profileDamaged', { file: profileFileName, folder: basename(folder) });
   return orFail('adapter-invalid', damaged, () => textProfileSchema.parse(JSON.parse(text)));
+}
+
+/** Reads the profile for a command that also works without one. A damaged profile counts as none, and gives a warning. */
+export async function readOptionalProfile(
+  folder: string | null,
+): Promise<{ profile: TextProfile | null; warning?: string }> {
+  try {
+    return { profile: folder === null ? null : await readProfile(folder) };
+  } catch (error) {
+    if (!(error instanceof Failure) || error.code !== 'adapter-invalid') throw error;
+    return { profile: null, warning: error.message };
+  }
 }
