@@ -2,6 +2,7 @@
 // hospital's test set against what the hospital would have without the study. Only counts from this evaluation leave the hospital, and only
 // if the terms say so (hospital-counts.ts).
 
+import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
@@ -25,12 +26,7 @@ import { withParents, type Lineage, withFineTuning } from '../../common/schemas/
 import { isByPerson } from '../../workflows/runs/plan/plan-dp-sgd.ts';
 import { trainingOfStudy } from '../../workflows/runs/provenance/trainings.ts';
 import { runOfStudy } from '../../workflows/runs/study-permit.ts';
-import {
-  profileOf,
-  readOptionalProfile,
-  withDecoding,
-  writeProfile,
-} from '../../workflows/runs/predict/text-profile.ts';
+import { profileOf, writeProfile, profileFileName } from '../../workflows/runs/predict/text-profile.ts';
 import {
   evaluationBatch,
   judgeModel,
@@ -164,18 +160,16 @@ export class HospitalResult {
 
   async #save(published: PublishedModel): Promise<void> {
     const { invitation, job, model: own } = this.#opened;
-    const { definition, labels, masking, train } = own;
+    const { definition, labels, masking, train, decoding } = own;
     const { recipe, model, isSimulated } = invitation.terms;
     const { splitsByHash } = job.data;
     const lineage = await this.#lineage(published);
     const facts = { ...recipe, lineage, labels, modelSha256: model.sha256, isSimulated, splitsByHash, masking };
     const trained = { definition, session: own.session(), baseModel: model.name };
-    await savePublishedModel(this.folder, trained, facts, published);
+    await savePublishedModel(this.folder, trained, { ...facts, decoding }, published);
     // The first profile stays, because its difference from a later one would show the tokens of a patient who has withdrawn.
-    // Only its decoding follows the current rows, as that of the hospital's test does.
-    const { profile: first } = await readOptionalProfile(this.#isPrivate ? null : this.folder);
-    const profile = first ? withDecoding(first, own.decoding) : profileOf(train, this.#isPrivate, own.decoding);
-    await writeProfile(this.folder, profile);
+    if (this.#isPrivate || !existsSync(join(this.folder, profileFileName)))
+      await writeProfile(this.folder, profileOf(train, this.#isPrivate));
   }
 
   /**

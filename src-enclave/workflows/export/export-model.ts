@@ -29,8 +29,6 @@ import { mergedSafetensors } from './safetensors.ts';
 import { writeFiles, type WriteControls, type WrittenFile } from './write-files.ts';
 import { expectSupport } from '../../common/schemas/tasks/index.ts';
 import { expectMayTake } from '../../ml/model/adapters/sealed-adapter.ts';
-import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
-import { readResponseProfile } from '../runs/predict/chosen-decoding.ts';
 
 const formats: Readonly<Record<ExportFormat, (job: ExportJob) => Exported>> = {
   gguf: mergedGguf,
@@ -98,16 +96,14 @@ export async function exportModel(
             sha256: await sha256OfFile(join(folder, weightsFileName)),
             result: await describeStoredResult(options.run ?? folderAround(folder)),
           };
-    const { profile, warning } = await readResponseProfile(folder, opened.sidecar?.task);
-    const cautions = [...made.cautions, ...commonCautions(trained, precision, profile?.decoding)];
+    const cautions = [...made.cautions, ...commonCautions(trained, precision)];
     const card = release.card(formatCard({ ...made, cautions, trained, format, precision, adapter }));
     const named = [...made.files, fileOf('README.md', card)].map((file) => ({ ...file, name: nameOf(file.name) }));
     const files = await writeFiles({ folder: isFile ? dirname(out) : out, isShared: isFile }, named, {
       ...controls,
       beforeShown: async ([weights]) => await release.log(expectDefined(weights, 'weights')),
     });
-    const warnings = [...cautions, ...(warning === undefined ? [] : [warning]), ...release.warnings];
-    return { format, precision, files, warnings };
+    return { format, precision, files, warnings: [...cautions, ...release.warnings] };
   };
   try {
     const object =
@@ -142,9 +138,9 @@ function expectMergeable(
     throw cannotHold(format, `a trained ${adapterConfig.kind}`, fitsOnnx ? 'onnx' : null);
 }
 
-function commonCautions({ sidecar }: Trained, precision: Precision, decoding?: Decoding): readonly string[] {
+function commonCautions({ sidecar }: Trained, precision: Precision): readonly string[] {
   return [
-    ...(decoding === 'summary'
+    ...(sidecar?.decoding === 'summary'
       ? [
           'Cloister decodes this model with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ, and long ones may repeat themselves.',
         ]

@@ -394,7 +394,7 @@ export class RunContext {
       parameters,
       this.state.decision,
     );
-    await writeProfile(adapter, profileOf(texts.train, plan.privacy !== undefined, this.prepared.decoding));
+    await writeProfile(adapter, profileOf(texts.train, plan.privacy !== undefined));
     if (plan.privacy === undefined && definition.head.kind === 'languageModel') {
       // With a large model, this test takes minutes.
       yield { kind: 'status', message: 'Testing whether the model has memorised training texts.' };

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import { readSidecar } from '../../../src-enclave/ml/model/adapters/adapter-files.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { wordsOf } from '../../support/command-words.ts';
@@ -32,6 +33,8 @@ it('decodes alike in the scores of a run, in evaluate, in generate and in predic
   const { folder, run } = await setUp();
   const { test } = resultOf(await run(`train --task chat ${data} --model tiny --epochs 1 --out one`));
   expect(test).toMatchObject({ decoding: 'summary' });
+  // Release 0.4.0 would give other responses, and refuses this schema.
+  expect(readSidecar(join(folder, 'one/adapter'))).toMatchObject({ decoding: 'summary', schema: 4 });
   expect(resultOf(await run(`evaluate --task chat ${data} --adapter one`)).test).toMatchObject({
     decoding: 'summary',
     rouge1: test?.rouge1,
@@ -58,15 +61,12 @@ it('decodes alike in the scores of a run, in evaluate, in generate and in predic
 
   // These three commands did not read the profile in release 0.4.0, so a damaged one must not stop them.
   writeFileSync(join(folder, 'one/adapter/text-profile.json'), '{');
-  for (const words of [
-    wordsOf(`evaluate --task chat ${data} --adapter one`),
-    ['generate', letter(3), ...wordsOf('--adapter one --threads 1 --max-new-tokens 12')],
-    wordsOf('export one --format safetensors --out merged-again'),
-  ]) {
-    const outcome = await cliHere(words, folder, join(folder, 'store'));
-    expect(outcome).toMatchObject({ exitCode: 0 });
-    expect(JSON.stringify(outcome)).toContain('text-profile.json in adapter is damaged');
-  }
+  expect(resultOf(await run(`evaluate --task chat ${data} --adapter one`)).test?.rouge1).toBe(test?.rouge1);
+  const exported = await cliHere(wordsOf('export one --format safetensors --out again'), folder, join(folder, 'store'));
+  expect(exported.exitCode).toBe(0);
+  const warned = await cloister(['generate', letter(3)]);
+  expect(warned.exitCode).toBe(0);
+  expect(JSON.stringify(warned)).toContain('text-profile.json in adapter is damaged');
 });
 
 it('does not let the training rows choose under differential privacy', async () => {
@@ -94,6 +94,5 @@ it('is chosen by each hospital of a study, for its test and for its adapter', as
     onJoin: (name, child) => child.stdout?.on('data', (lines: string) => name === 'ash' && (printed += lines)),
   });
   expect(printed).toContain('"decoding":"summary"');
-  const profile = readFileSync(join(folder, 'ash/SIMULATED-adapter/text-profile.json'), 'utf8');
-  expect(JSON.parse(profile)).toMatchObject({ decoding: 'summary' });
+  expect(readSidecar(join(folder, 'ash/SIMULATED-adapter'))).toMatchObject({ decoding: 'summary' });
 });

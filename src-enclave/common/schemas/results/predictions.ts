@@ -7,7 +7,6 @@ import { dataNoteSchema } from '../datasets/notes.ts';
 import { resultLanguages } from '../../i18n/result-numbers.ts';
 import { testRunReadingSchema } from './test-run.ts';
 import { triedModelSchema } from './tried-models.ts';
-import { decodingSchema } from './generation-metrics.ts';
 
 const count = z.int().nonnegative();
 const column = z.string().min(1).max(300);
@@ -27,8 +26,6 @@ export const textProfileSchema = z.object({
   spread: z.record(z.enum(['length', 'similarity', 'rarity', 'tokenSize']), spreadSchema).optional(),
   /** True if a generative model's responses restate their input, as summaries do. Absent up to release 0.4.0. */
   restatesInput: z.boolean().optional(),
-  /** How the model generates responses, unless the user chooses. It is absent if that is `plain`. */
-  decoding: decodingSchema.optional(),
 });
 export type TextProfile = z.infer<typeof textProfileSchema>;
 

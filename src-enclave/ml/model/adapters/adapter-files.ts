@@ -56,6 +56,8 @@ const sidecarSchema = z.object({
     .int()
     .positive()
     .max(1 << 24),
+  /** How the model generates responses, unless the user chooses. It is absent for plain decoding. */
+  decoding: z.literal('summary').optional(),
   /** The base model's name. Set only for a head-only adapter, which may have no adapter_config.json to record it. */
   baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */

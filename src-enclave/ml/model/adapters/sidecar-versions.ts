@@ -37,6 +37,7 @@ const versionOfSetting = {
   patientLevel: 3,
   question: 3,
   tagger: 4,
+  decoding: 4,
 } as const satisfies Record<string, SidecarVersion>;
 export type SidecarKey = 'schema' | keyof typeof versionOfSetting;
 

@@ -109,7 +109,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
       ...askedReading(task, { sidecar: run.plan.data, published: null, definition: run.definition }),
       masking: run.plan.data.masking ?? null,
       profile,
-      decoding: profile?.decoding,
+      decoding: run.decoding,
       checkpoint,
       session,
       initial,

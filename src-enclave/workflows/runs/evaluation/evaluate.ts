@@ -35,7 +35,7 @@ import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import { versionWithoutOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
-import { chosenDecoding, readResponseProfile } from '../predict/chosen-decoding.ts';
+import { chosenDecoding } from '../predict/chosen-decoding.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -81,9 +81,7 @@ export async function* evaluate(
       `The adapter was trained for the task ${sidecar.task}, not ${options.task}. Pass --task ${sidecar.task} and the columns that this task needs.`,
     );
   }
-  const { profile, warning } = await readResponseProfile(options.adapter, options.task);
-  if (warning !== undefined) yield { kind: 'warning', code: 'profile-damaged', message: warning };
-  const decoding = chosenDecoding(options.decoding, { ...sidecar, task: options.task }, profile);
+  const decoding = chosenDecoding(options.decoding, { ...sidecar, task: options.task });
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
   const isSample = options.data === null && options.dataset === null;
   const controls = { signal, onReading };

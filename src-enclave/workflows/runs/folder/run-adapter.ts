@@ -7,6 +7,7 @@ import { hasEmbeddings, provenanceOf } from '../../../ml/model/adapters/revealin
 import type { Lineage } from '../../../common/schemas/results/provenance.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
+import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
 import type { Masking } from '../../../common/schemas/datasets/masking.ts';
 import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
@@ -25,7 +26,8 @@ type TrainedModel = {
   readonly omitsPlaceholder?: boolean;
 };
 
-export type AdapterOrigin = TrainedModel & { readonly plan: RunPlan; readonly lineage: Lineage };
+export type AdapterOrigin = TrainedModel &
+  Pick<AdapterFacts, 'decoding'> & { readonly plan: RunPlan; readonly lineage: Lineage };
 
 type AdapterFacts = Reading & {
   readonly task: Task;
@@ -36,16 +38,23 @@ type AdapterFacts = Reading & {
   readonly lineage: Lineage | null;
   readonly masking?: Masking | undefined;
   readonly splitsByHash?: true | undefined;
+  readonly decoding?: Decoding | undefined;
 };
 
 /** @throws Failure disk-full, no-permission. */
 export async function saveRunAdapter(
   folder: string,
-  { plan, lineage, ...model }: AdapterOrigin,
+  { plan, lineage, decoding, ...model }: AdapterOrigin,
   parameters: Float32Array,
   decision: Decision | null = null,
 ): Promise<void> {
-  const facts = { ...plan.data, lineage, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
+  const facts = {
+    ...plan.data,
+    lineage,
+    decoding,
+    modelSha256: plan.model.sha256,
+    isSimulated: plan.command === 'simulate',
+  };
   await saveTrainedAdapter(folder, model, facts, parameters, decision);
 }
 
@@ -67,7 +76,7 @@ export async function savePublishedModel(
 export async function saveTrainedAdapter(
   folder: string,
   { definition, session, baseModel, omitsPlaceholder = false }: TrainedModel,
-  { task, labels, modelSha256, isSimulated, masking, splitsByHash, lineage, ...reading }: AdapterFacts,
+  { task, labels, modelSha256, isSimulated, masking, splitsByHash, decoding, lineage, ...reading }: AdapterFacts,
   parameters: Float32Array,
   decision: Decision | null = null,
 ): Promise<void> {
@@ -93,6 +102,7 @@ export async function saveTrainedAdapter(
       ...(hasLabelSets(task) && { problem_type: 'multi_label_classification' }),
       labels: [...labels],
       ...readingOf(reading),
+      ...(decoding === 'summary' && { decoding }),
       ...(definition.words && { words: true }),
       baseModelSha256: modelSha256,
       masking: masking ?? null,

@@ -10,7 +10,7 @@ import { openJournal } from '../../../common/base/journal.ts';
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import type { Executor } from '../../../ml/engine/executor.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
-import { loadAdapter } from '../../../ml/model/adapters/adapter-files.ts';
+import { loadAdapter, readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
@@ -121,6 +121,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       initial,
       parameters,
       decision: readDecision(join(folder, 'adapter'), labels.length) ?? shared?.decision ?? null,
+      decoding: readSidecar(join(folder, 'adapter'))?.decoding,
       round: shared === null ? (plan.federation?.rounds ?? 0) : round,
       dispose,
     };

@@ -16,7 +16,10 @@ import { readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { openInferenceModel, type InferenceModel } from '../open-adapter.ts';
 import { plainReading } from '../../../common/options/reading.ts';
 import type { CheckedResponse } from '../../../common/schemas/results/generation-metrics.ts';
+import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { checkIfRestated } from './check-if-restated.ts';
+import type { TextProfile } from '../../../common/schemas/results/predictions.ts';
+import { readProfile } from './text-profile.ts';
 import { askedText } from './encode-prompt.ts';
 import { truncatedQuestionMessage, unfinishedWarnings } from '../plan/run-warnings.ts';
 import { markedUp } from '../../../common/schemas/tasks/spans/offsets.ts';
@@ -28,7 +31,7 @@ import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { extractForms } from '../../../ml/tasks/fields/index.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
-import { chosenDecoding, readResponseProfile } from './chosen-decoding.ts';
+import { chosenDecoding } from './chosen-decoding.ts';
 
 /**
  * Yields the output in pieces.
@@ -67,9 +70,7 @@ export async function* writeAnswer(
       const task =
         answerer.sidecar?.task ?? (definition.head.kind === 'languageModel' ? 'generation' : 'classification');
       const { system, thinking } = withSystem(answerer.sidecar ?? plainReading, task, options.system);
-      const { profile, warning } = await readResponseProfile(options.adapter, task);
-      if (warning !== undefined) warn(warning);
-      const decoding = chosenDecoding(options.decoding, { ...answerer.sidecar, task }, profile);
+      const decoding = chosenDecoding(options.decoding, { ...answerer.sidecar, task });
       if (definition.head.kind === 'classification' || answerer.sidecar?.form) {
         yield* classesOf(question, answerer, { session, parameters: flat, warn }, signal);
         return;
@@ -81,6 +82,7 @@ export async function* writeAnswer(
       const how = { maxNewTokens, sampling: { temperature, topP }, seed };
       const { response, unfinished } = yield* streamAnswer(writer, asked, how, signal);
       if (unfinished) warn(unfinishedWarnings[unfinished]);
+      const profile = await profileOrWarning(options.adapter, warn);
       const checked = await checkIfRestated({ task, profile }, response, question);
       if (checked) onChecked(checked);
     } finally {
@@ -88,6 +90,17 @@ export async function* writeAnswer(
     }
   } finally {
     checkpoint.close();
+  }
+}
+
+/** Reads the adapter's text profile. A damaged one only gives a warning, because a response can be checked without it. */
+async function profileOrWarning(adapter: string | null, warn: (message: string) => void): Promise<TextProfile | null> {
+  try {
+    return adapter === null ? null : await readProfile(adapterFolder(adapter));
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    warn(error.message);
+    return null;
   }
 }
 

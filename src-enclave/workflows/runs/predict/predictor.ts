@@ -90,7 +90,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? maskingFor(sidecar?.form, { style }) : null),
       decision,
       maxNewTokens: choice.maxNewTokens ?? (sidecar?.whole && responseLimit(sidecar)),
-      decoding: chosenDecoding(choice.decoding, { ...sidecar, task }, profile),
+      decoding: chosenDecoding(choice.decoding, { ...sidecar, task }),
       profile,
       checkpoint,
       session: new ModelSession(definition, executor),

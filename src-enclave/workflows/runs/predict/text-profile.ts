@@ -5,7 +5,7 @@
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
-import { Failure, orFail } from '../../../common/base/failure.ts';
+import { orFail } from '../../../common/base/failure.ts';
 import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
 import { dot, meanOf } from '../../../common/base/sums.ts';
 import { failureMessage } from '../../../common/i18n/failure-messages.ts';
@@ -20,7 +20,6 @@ import { evenlySpread } from '../../../ml/training/evaluation/evaluation.ts';
 import { restatesInput } from '../../../ml/training/grounding/restating.ts';
 import { completionStart } from '../../../ml/model/objectives/next-token.ts';
 import type { Unlikeness } from '../../../common/schemas/results/tried-models.ts';
-import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
 
 /** The minimum number of texts for a profile. The mean of fewer would reveal too much about each text. */
 const minProfiled = 50;
@@ -91,19 +90,8 @@ function spreadOf(values: readonly number[], minSd: number) {
   return { mean: Number(mean.toFixed(3)), sd: Number(sd.toFixed(3)) };
 }
 
-const storedDecoding = (decoding: Decoding) => (decoding === 'plain' ? {} : { decoding });
-
-/** Returns the same profile for a model that decodes in the given way. */
-export function withDecoding({ decoding: _earlier, ...profile }: TextProfile, decoding: Decoding): TextProfile {
-  return { ...profile, ...storedDecoding(decoding) };
-}
-
 /** Returns the profile of the training texts. Returns null if there are too few texts or if training used DP-SGD. */
-export function profileOf(
-  texts: readonly EncodedText[],
-  isPrivate: boolean,
-  decoding: Decoding = 'plain',
-): TextProfile | null {
+export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): TextProfile | null {
   if (isPrivate || texts.length < minProfiled) return null;
   const sums = noTexts();
   const measured = evenlySpread(texts, maxProfiled).map(measure);
@@ -114,7 +102,6 @@ export function profileOf(
   const isRestated = restatesInput(evenlySpread(texts, maxProfiled));
   return {
     ...(isRestated !== undefined && { restatesInput: isRestated }),
-    ...storedDecoding(decoding),
     texts: sums.texts,
     tokens: typicalTokens(sums),
     words: sums.words.map((sum) => Math.round((1000 * sum) / sums.texts)),
@@ -181,16 +168,4 @@ export async function readProfile(folder: string): Promise<TextProfile | null> {
   if (text === null) return null;
   const damaged = failureMessage('profileDamaged', { file: profileFileName, folder: basename(folder) });
   return orFail('adapter-invalid', damaged, () => textProfileSchema.parse(JSON.parse(text)));
-}
-
-/** Reads the profile for a command that also works without one. A damaged profile counts as none, and gives a warning. */
-export async function readOptionalProfile(
-  folder: string | null,
-): Promise<{ profile: TextProfile | null; warning?: string }> {
-  try {
-    return { profile: folder === null ? null : await readProfile(folder) };
-  } catch (error) {
-    if (!(error instanceof Failure) || error.code !== 'adapter-invalid') throw error;
-    return { profile: null, warning: error.message };
-  }
 }

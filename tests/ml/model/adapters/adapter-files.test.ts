@@ -257,7 +257,7 @@ describe('the schema of cloister.json', () => {
   });
 
   it('admits no unknown setting or value', () => {
-    expect(() => readWith({ decoding: 'viterbi' })).toThrow(/unknown setting “decoding”.*Update Cloister/);
+    expect(() => readWith({ beams: 4 })).toThrow(/unknown setting “beams”.*Update Cloister/);
     expect(() => readWith({ truncation: 'start' })).toThrow('does not have the expected fields');
   });
 });
