@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
+import { canLinkFolders } from '../support/capabilities.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const refused = [
@@ -17,7 +18,7 @@ const permitted = [
 ];
 const probe = [...refused, ...permitted, `const text = 'Stopped.';`].join('\n');
 
-it('oxlint refuses a literal message where a screen could show it', () => {
+it.runIf(canLinkFolders)('oxlint refuses a literal message where a screen could show it', () => {
   const root = temporaryFolder();
   for (const file of ['oxlint.config.ts', 'build/lint-rules.ts', 'build/layers.ts', 'package.json'])
     cpSync(file, join(root, file));
