@@ -120,7 +120,9 @@ export class StudyNews {
     const seen = view.refusals.findIndex((refusal) => JSON.stringify(refusal) === JSON.stringify(newest));
     return [
       ...view.hospitals
-        .filter((one) => known.get(one.hospital) !== one.state && shownStateOf(one, view) !== 'done')
+        .filter(({ hospital, state }) => known.get(hospital) !== state)
+        // After the last round, hospitals disconnect while they test the model.
+        .filter(({ state }) => state !== 'away' || view.state !== 'finished')
         .map(({ hospital, state }) => `${hospital}: ${states[state]}.`),
       ...warningLines(view).filter((line) => !knownWarnings.has(line)),
       ...view.refusals

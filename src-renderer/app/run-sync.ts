@@ -97,6 +97,11 @@ export class RunSync {
     const changed = new Map<string, RunRecord>();
     for (const update of updates) {
       if (update.kind === 'patch') this.#applyTo(changed, records, update.patch);
+      if (update.kind !== 'summary') continue;
+      // A run that is renamed or kept gets no patch. A new state waits for its patch, which also brings the results.
+      const { summary } = update;
+      const record = changed.get(summary.id) ?? records[summary.id];
+      if (record?.summary.state === summary.state) changed.set(summary.id, { ...record, summary });
     }
     const removed = updates.flatMap((update) => (update.kind === 'removed' ? [update.id] : []));
     const kept = Object.entries({ ...records, ...Object.fromEntries(changed) }).filter(([id]) => !removed.includes(id));

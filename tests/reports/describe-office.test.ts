@@ -56,11 +56,11 @@ it('reports a study’s changes, a long wait only once, and no individual steps'
   expect(news.since(quiet, 700_000)).toEqual(['still paused']);
 });
 
-it('reports a hospital as not connected after the last round only if the study still waits for it', () => {
+it('does not announce that hospitals disconnect after the last round', () => {
   const news = new StudyNews();
   news.since(view({ hospitals: [hospital('ash', 'connected'), hospital('birch', 'connected')] }), 0);
   const hospitals = [hospital('ash', 'away', false), hospital('birch', 'away')];
   const ended = view({ state: 'finished', sentence: 'Testing the model.', hospitals });
-  expect(news.since(ended, 1000)).toEqual(['birch: not connected.', 'Testing the model.']);
+  expect(news.since(ended, 1000)).toEqual(['Testing the model.']);
   expect(describeView(ended)).toContain('  ash: has nothing left to do');
 });

@@ -234,7 +234,7 @@ function Boundary(): ReactElement {
   const study = currentStudy(studies ?? [], startedAtMs);
   const known = runs ?? [];
   const shown = place.kind === 'run' ? (known.find(({ id }) => id === place.id) ?? null) : liveRun(known);
-  const inside = insideOf(shown, datasets, known.length > 0, registered ?? []);
+  const inside = insideOf(shown, datasets, known, registered ?? []);
   const process = t(`app.boundary.process.${processState(enclave, runs, isConnected, studies ?? [], isPredicting)}`);
   const insideDetail = ((): string => {
     if (isLocked && shown === null) return t('app.boundary.locked', { process });

@@ -47,7 +47,7 @@ type InsideWords =
 export function insideOf(
   run: RunSummary | null,
   datasets: readonly Dataset[] | null,
-  hasRuns: boolean,
+  runs: readonly RunSummary[],
   registered: readonly DatasetEntry[] = [],
 ): InsideWords {
   const own = registered.filter(({ state }) => state !== 'removed');
@@ -60,8 +60,11 @@ export function insideOf(
       rows: own.filter(isFirstWithLetters).reduce((sum, dataset) => sum + rowsIn(dataset), 0),
     };
   if (run?.kind === 'train' && run.rows !== null) return { kind: 'training', rows: run.rows };
+  // A test run keeps the user's file, also while another page is open.
+  const tried = runs.find(({ trial }) => trial !== null)?.rows ?? null;
+  if (run === null && tried !== null) return { kind: 'training', rows: tried };
   const rows = datasets?.reduce((sum, dataset) => sum + dataset.rows, 0) ?? 0;
-  if (!hasRuns || rows === 0 || run?.kind === 'train') return { kind: 'none' };
+  if (runs.length === 0 || rows === 0 || run?.kind === 'train') return { kind: 'none' };
   if (run !== null && run.hospitals > 0)
     return { kind: 'simulation', hospitals: run.hospitals, rows: rowsOfRun(run, datasets) };
   return { kind: 'data', rows };

@@ -21,7 +21,8 @@ type CaseFieldsProps = {
 export function useCaseProblem({ second }: CaseFieldsProps['fields'], { text, pair }: TypedCase): string | undefined {
   const { t, format } = useTexts();
   const texts = second === null ? [text] : [text, pair];
-  if (texts.some((one) => one.trim() === '')) return t('models.trying.empty');
+  if (texts.some((one) => one.trim() === ''))
+    return t(second === null ? 'models.trying.noText' : 'models.trying.empty');
   if (texts.every(({ length }) => length <= maxTypedCharacters)) return undefined;
   return t('models.trying.tooLong', { most: format.count(maxTypedCharacters) });
 }

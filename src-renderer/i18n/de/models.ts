@@ -137,6 +137,7 @@ export const models: Texts<typeof english> = {
     button: 'Vorhersagen',
     clear: 'Leeren',
     empty: 'Füllen Sie zuerst jedes Feld aus.',
+    noText: 'Geben Sie zuerst einen Text ein.',
     tooLong: 'Geben Sie höchstens {{most}} Zeichen ein. Verwenden Sie für längere Texte eine Datei.',
     said: 'Die Vorhersage lautet „{{answer}}“.',
     asking: 'Das Modell wird ausgeführt',

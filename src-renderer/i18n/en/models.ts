@@ -133,6 +133,7 @@ export const models = defineTexts({
     button: 'Predict',
     clear: 'Clear',
     empty: 'Fill in every field first.',
+    noText: 'Enter a text first.',
     tooLong: 'Enter at most {{most}} characters. Use a file for longer texts.',
     said: 'The prediction is “{{answer}}”.',
     asking: 'Running the model',

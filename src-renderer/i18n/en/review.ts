@@ -32,7 +32,7 @@ export const review = defineTexts({
   savedCount: 'saved: {{saved}}',
   probabilityOf: 'Probability of “{{label}}”',
   passages:
-    'For the model, a marked passage speaks most for the label after it. The model can miss something, so read the rest too.',
+    'A marked passage is the model’s best evidence for the label beside it. The model can miss something, so read the rest too.',
   keys: {
     label: 'Press a label’s key to save that label and go to the next letter.',
     labels: 'A label’s key switches it on or off, and Enter saves.',

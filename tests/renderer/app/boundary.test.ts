@@ -48,12 +48,13 @@ describe('the boundary bar', () => {
   });
 
   it('counts the simulated hospitals and the rows of the displayed run', () => {
-    expect(insideOf(summary(), datasets, true)).toEqual({ kind: 'simulation', hospitals: 4, rows: 1600 });
+    expect(insideOf(summary(), datasets, [summary()])).toEqual({ kind: 'simulation', hospitals: 4, rows: 1600 });
     // A file of somebody's own is not the sample, and its rows are counted when it is read.
     const trial = summary({ rows: null, dataset: 'letters.csv', trial: { endsAtMs: 1 } });
-    expect(insideOf(trial, datasets, true)).toEqual({ kind: 'simulation', hospitals: 4, rows: null });
-    expect(insideOf(null, datasets, true)).toEqual({ kind: 'data', rows: 2240 });
-    expect(insideOf(null, datasets, false)).toEqual({ kind: 'none' });
+    expect(insideOf(trial, datasets, [summary()])).toEqual({ kind: 'simulation', hospitals: 4, rows: null });
+    expect(insideOf(null, datasets, [summary()])).toEqual({ kind: 'data', rows: 2240 });
+    expect(insideOf(null, datasets, [{ ...trial, rows: 150 }])).toEqual({ kind: 'training', rows: 150 });
+    expect(insideOf(null, datasets, [])).toEqual({ kind: 'none' });
   });
 });
 

@@ -290,6 +290,17 @@ describe('the record of a run', () => {
     expect(window.calls.filter((call) => call === 'get run-1')).toHaveLength(1);
   });
 
+  it('takes a new name at once, but a new state only from a patch', async () => {
+    const window = openWindow();
+    window.records.set('run-1', record());
+    window.sync.runs.open('run-1');
+    await window.settle();
+    window.emit('runs.changed', summary({ name: 'Falls' }));
+    window.emit('runs.changed', summary({ name: 'Falls', state: 'finished' }));
+    window.drawFrame();
+    expect(window.store.getState().records['run-1']?.summary).toEqual(summary({ name: 'Falls' }));
+  });
+
   it('is reloaded when a patch was missed', async () => {
     const window = openWindow();
     window.records.set('run-1', record());

@@ -94,14 +94,14 @@ export const written = {
   },
   overlap: 'Die Antworten des Modells haben {{share}} Wortüberlappung mit den Referenzen (ROUGE-1)',
   before: '{{value}} vor dem Training',
-  interval: 'Das 95-%-Konfidenzintervall ist {{between}}.',
+  interval: 'Das 95-%-Konfidenzintervall von ROUGE-1 ist {{between}}.',
   alone: 'Nur lokales Training erreicht {{share}}.',
   trivial: {
     notUsable: {
       copy: 'Dieses Modell ist nicht brauchbar, weil das Kopieren der Eingabe mindestens ebenso gut ist.',
       commonest: 'Dieses Modell ist nicht brauchbar, weil die häufigste Antwort mindestens ebenso gut ist.',
     },
-    copy: 'Das Kopieren der Eingabe erreicht {{copy}}, und keine Referenzantwort kommt zweimal vor.',
+    copy: 'Das Kopieren der Eingabe erreicht {{copy}}. Keine Referenz kommt zweimal vor, daher fehlt der Vergleich mit der häufigsten Antwort.',
     both: 'Das Kopieren der Eingabe erreicht {{copy}}, die häufigste Antwort {{commonest}}.',
     lead: 'Der Abstand des Modells zum besten Vergleichswert beträgt {{between}} Punkte (95-%-Konfidenzintervall).',
     unclear: 'Das Modell ist nicht eindeutig besser: Der Abstand beträgt {{between}} Punkte (95-%-Konfidenzintervall).',

@@ -94,14 +94,14 @@ export const written = {
   },
   overlap: 'The model’s responses have {{share}} word overlap with the references (ROUGE-1)',
   before: '{{value}} before training',
-  interval: 'The 95% confidence interval is {{between}}.',
+  interval: 'The 95% confidence interval of ROUGE-1 is {{between}}.',
   alone: 'Local-only training reaches {{share}}.',
   trivial: {
     notUsable: {
       copy: 'This model is not usable, because copying the input does at least as well.',
       commonest: 'This model is not usable, because always giving the commonest response does at least as well.',
     },
-    copy: 'Copying the input reaches {{copy}}, and no reference response occurs twice.',
+    copy: 'Copying the input reaches {{copy}}. No reference occurs twice, so there is no commonest response to compare.',
     both: 'Copying the input reaches {{copy}}, and always giving the commonest response {{commonest}}.',
     lead: 'The model’s lead is {{between}} points (95% confidence interval).',
     unclear: 'The model is not clearly better: its lead is {{between}} points (95% confidence interval).',
