@@ -51,6 +51,9 @@ it('learns one response, and generates it', async () => {
   const predict = 'predict --adapter run --data new.jsonl --text question --out answers.csv --threads 1'.split(' ');
   expect((await cliHere(predict, folder, join(folder, 'store'))).exitCode).toBe(0);
   const refused = '17,,not answered: longer than the model can read';
-  const table = ['\uFEFFrow,answer,note', ...rows.map((_, row) => `${row + 1},${answer},`), refused, ''];
+  // So few rows leave no text profile, so a response is checked unless its input only asks.
+  const marked = '"not supported by the input: drink (not in the input), water (not in the input)"';
+  const answered = rows.map((question, row) => `${row + 1},${answer},${question.startsWith('I have') ? marked : ''}`);
+  const table = ['\uFEFFrow,answer,note', ...answered, refused, ''];
   expect(readFileSync(join(folder, 'answers.csv'), 'utf8')).toBe(table.join('\r\n'));
 });
