@@ -95,13 +95,15 @@ export class RunSync {
     this.#updates = [];
     const { runs, records } = this.#store.getState();
     const changed = new Map<string, RunRecord>();
+    const states = new Map<string, RunSummary['state']>();
     for (const update of updates) {
       if (update.kind === 'patch') this.#applyTo(changed, records, update.patch);
       if (update.kind !== 'summary') continue;
-      // A run that is renamed or kept gets no patch. A new state waits for its patch, which also brings the results.
+      // A run that is renamed or kept gets no patch. A new state needs the results that belong to it.
       const { summary } = update;
       const record = changed.get(summary.id) ?? records[summary.id];
       if (record?.summary.state === summary.state) changed.set(summary.id, { ...record, summary });
+      states.set(summary.id, summary.state);
     }
     const removed = updates.flatMap((update) => (update.kind === 'removed' ? [update.id] : []));
     const kept = Object.entries({ ...records, ...Object.fromEntries(changed) }).filter(([id]) => !removed.includes(id));
@@ -109,6 +111,9 @@ export class RunSync {
       ...(runs === null ? {} : { runs: withUpdates(runs, updates) }),
       ...(changed.size > 0 || removed.length > 0 ? { records: Object.fromEntries(kept) } : {}),
     });
+    // A run that is stopped while it waits changes its state without a patch.
+    for (const [id, { summary }] of kept)
+      if (states.has(id) && states.get(id) !== summary.state) void this.#readRecord(id);
     const shown = removed.filter((id) => this.#opened.has(id));
     if (shown.length === 0) return;
     const failures = shown.map((id) => [id, { code: 'run-missing', detail: 'The run was deleted.' }] as const);

@@ -61,8 +61,8 @@ export function insideOf(
     };
   if (run?.kind === 'train' && run.rows !== null) return { kind: 'training', rows: run.rows };
   // A test run keeps the user's file, also while another page is open.
-  const tried = runs.find(({ trial }) => trial !== null)?.rows ?? null;
-  if (run === null && tried !== null) return { kind: 'training', rows: tried };
+  const tried = runs.reduce((sum, one) => sum + (one.trial === null ? 0 : (one.rows ?? 0)), 0);
+  if (run === null && tried > 0) return { kind: 'training', rows: tried };
   const rows = datasets?.reduce((sum, dataset) => sum + dataset.rows, 0) ?? 0;
   if (runs.length === 0 || rows === 0 || run?.kind === 'train') return { kind: 'none' };
   if (run !== null && run.hospitals > 0)

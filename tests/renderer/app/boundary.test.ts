@@ -53,7 +53,8 @@ describe('the boundary bar', () => {
     const trial = summary({ rows: null, dataset: 'letters.csv', trial: { endsAtMs: 1 } });
     expect(insideOf(trial, datasets, [summary()])).toEqual({ kind: 'simulation', hospitals: 4, rows: null });
     expect(insideOf(null, datasets, [summary()])).toEqual({ kind: 'data', rows: 2240 });
-    expect(insideOf(null, datasets, [{ ...trial, rows: 150 }])).toEqual({ kind: 'training', rows: 150 });
+    const trials = [trial, { ...trial, rows: 150 }, { ...trial, rows: 30 }];
+    expect(insideOf(null, datasets, trials)).toEqual({ kind: 'training', rows: 180 });
     expect(insideOf(null, datasets, [])).toEqual({ kind: 'none' });
   });
 });

@@ -290,7 +290,7 @@ describe('the record of a run', () => {
     expect(window.calls.filter((call) => call === 'get run-1')).toHaveLength(1);
   });
 
-  it('takes a new name at once, but a new state only from a patch', async () => {
+  it('takes a new name at once, but a new state only with its results', async () => {
     const window = openWindow();
     window.records.set('run-1', record());
     window.sync.runs.open('run-1');
@@ -299,6 +299,19 @@ describe('the record of a run', () => {
     window.emit('runs.changed', summary({ name: 'Falls', state: 'finished' }));
     window.drawFrame();
     expect(window.store.getState().records['run-1']?.summary).toEqual(summary({ name: 'Falls' }));
+  });
+
+  it('is reloaded when its state changes without a patch', async () => {
+    const window = openWindow();
+    window.records.set('run-1', record());
+    window.sync.runs.open('run-1');
+    await window.settle();
+    const stopped = summary({ state: 'stopped' });
+    window.records.set('run-1', record({ summary: stopped }));
+    window.emit('runs.changed', stopped);
+    window.drawFrame();
+    await window.settle();
+    expect(window.store.getState().records['run-1']?.summary).toEqual(stopped);
   });
 
   it('is reloaded when a patch was missed', async () => {
