@@ -63,4 +63,5 @@ it('does not announce that hospitals disconnect after the last round', () => {
   const ended = view({ state: 'finished', sentence: 'Testing the model.', hospitals });
   expect(news.since(ended, 1000)).toEqual(['Testing the model.']);
   expect(describeView(ended)).toContain('  ash: has nothing left to do');
+  expect(describeView(ended)).toContainEqual(expect.stringMatching(/^ {2}birch: not connected, .*waiting for this/));
 });

@@ -66,7 +66,7 @@ describe('compared with baselines that need no model', () => {
     });
     expect(lines[0]).toMatch(/^This model is not usable, because copying the input/);
     expect(lines.join(' ')).toMatch(
-      /Copying the input reaches 50.0%. No reference occurs twice.*a larger model would help/,
+      /Copying the input reaches 50.0%. No reference occurs twice, so there is no commonest response to compare\..*a larger model would help/,
     );
     expect([isNoSuccess(finding), showsLearning(finding)]).toEqual([true, false]);
     expect(writtenColumns(writtenRows(test, 'de'))).toEqual(['model', 'copy', 'wanted']);

@@ -258,6 +258,7 @@ describe('the schema of cloister.json', () => {
 
   it('admits no unknown setting or value', () => {
     expect(() => readWith({ beams: 4 })).toThrow(/unknown setting “beams”.*Update Cloister/);
-    expect(() => readWith({ truncation: 'start' })).toThrow('does not have the expected fields');
+    for (const value of [{ truncation: 'start' }, { decoding: 'viterbi' }])
+      expect(() => readWith(value)).toThrow('does not have the expected fields');
   });
 });
