@@ -17,6 +17,7 @@ import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { maskingOfEarlierRun } from '../../../common/schemas/datasets/masking.ts';
 import { planSchema, type RunPlan } from '../../../common/schemas/results/run-events.ts';
+import { responds } from '../../../common/schemas/tasks/index.ts';
 import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
 import { unpackModel } from '../../../ml/training/linear/published-model.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
@@ -121,7 +122,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       initial,
       parameters,
       decision: readDecision(join(folder, 'adapter'), labels.length) ?? shared?.decision ?? null,
-      decoding: readSidecar(join(folder, 'adapter'))?.decoding,
+      decoding: responds(task) ? readSidecar(join(folder, 'adapter'))?.decoding : undefined,
       round: shared === null ? (plan.federation?.rounds ?? 0) : round,
       dispose,
     };
