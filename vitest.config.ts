@@ -95,7 +95,7 @@ export default defineConfig({
             'tests/programs/desktop/large-run.study.test.ts',
             'tests/data/readers/annotation-forms.slow.test.ts',
             'tests/data/readers/parquet.slow.test.ts',
-            'tests/data/registry/{additions,consent-sequences}.slow.test.ts',
+            'tests/data/registry/{additions,consent-sequences,restore-sequences}.slow.test.ts',
             'tests/data/readers/documents/any-markup.test.ts',
             'tests/ml/engine/wasm/kernels.study.test.ts',
             'tests/federation/{frames,schedule-properties.slow}.test.ts',

@@ -5,10 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import { FrameError } from '../../src-enclave/common/wire/tensor-frame.ts';
 import { contribute, join, planHash, toyAdapter, toyCoordinator } from './toy-federation.ts';
-import { isSoak } from '../support/soak.ts';
+import { caseCount } from '../support/soak.ts';
 
 /** All of them in `npm run soak`. */
-const runs = isSoak ? 1_000_000 : 10_000;
+const runs = caseCount({ usual: 10_000, soak: 1_000_000 });
 
 const genuine = [
   join('a'),

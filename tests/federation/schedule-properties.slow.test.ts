@@ -15,11 +15,11 @@ import type { ResponseLimits } from '../../src-enclave/common/schemas/study/resp
 import { decodeFrame, encodeFrame, type FederationFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import type { Members } from '../../src-enclave/common/wire/masked-steps.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
-import { isSoak } from '../support/soak.ts';
+import { caseCount } from '../support/soak.ts';
 import { LinearFederation, LinearHospital, startMs } from './linear-federation.ts';
 
 const rounds = 3;
-const seeds = Array.from({ length: isSoak ? 20 : 2 }, (_, seed) => seed);
+const seeds = Array.from({ length: caseCount({ usual: 2, soak: 20 }) }, (_, seed) => seed);
 const head = { steps: 2, rate: 0.1, penalty: 0.1, tensors: ['weight', 'bias'] };
 const linear = { words: false, maxBytes: 2 ** 24 };
 

@@ -8,9 +8,10 @@ import { redactedSource, wordBagOf, wordLists, wordsByScope } from '../../../src
 import { statementPassages } from '../../../src-enclave/ml/training/batching/statement-passages.ts';
 import { examples, untidyNote } from './examples.ts';
 import { textItems } from '../../../src-enclave/ml/tasks/spans/items.ts';
+import { caseCount } from '../../support/soak.ts';
 
 const read = (note: string): readonly string[] => statementsOf(note).map(withHeading);
-const count = process.env['CLOISTER_SOAK'] ? 30_000 : 300;
+const count = caseCount({ usual: 300, soak: 30_000 });
 const notes = [...Object.values(examples).map(([note]) => note), ...fc.sample(untidyNote, { seed: 1, numRuns: count })];
 
 it.each(Object.entries(examples))('reads %s', (_, [note, ...statements]) => {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import { annotationForms, markedSentence, type Files, type Sentence } from '../../support/annotation-forms.ts';
 import { sourceOf, spanRows } from './span-rows.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 
 const words = ['has', 'fever', 'Übelkeit', 'Völlegefühl', 'Me\u0301nie\u0300re', '🫁', '哮喘', '5', 'O', 'B-Zell', '.'];
 const reserved = ['#', '"', '&', '<', '_', '|', '[1]', '\\', '*', ',', '👩‍⚕️'];
@@ -48,7 +48,7 @@ function damaged(files: Files, { kind, place }: Damage, delimiters: RegExp, sepa
   return { ...files, [name]: content.slice(0, index) + instead + content.slice(index + found.length) };
 }
 
-const runs = isSoak ? 10 : 1;
+const runs = caseCount({ usual: 1, soak: 10 });
 
 describe.each(annotationForms)('$name', ({ columns, files, delimiters, separator }) => {
   it('gives the rows that were written', async () => {

@@ -8,7 +8,7 @@ import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.
 import { readRecords } from '../../../src-enclave/data/readers/read-records.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, readAll, write } from './reading.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 
 const count = 1000;
 const ids = Array.from({ length: count }, (_, index) => BigInt(index) + 9_007_199_254_740_993n);
@@ -128,7 +128,7 @@ describe('Parquet', () => {
           if (outcome instanceof Error && outcome.name !== 'Failure') wrong.push(outcome);
         },
       ),
-      { numRuns: isSoak ? 300 : 60, seed: 5 },
+      { numRuns: caseCount({ usual: 60, soak: 300 }), seed: 5 },
     );
     expect(wrong).toEqual([]);
   });

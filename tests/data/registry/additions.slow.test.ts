@@ -18,7 +18,7 @@ import { compareRows } from '../../../src-enclave/workflows/runs/table/compare-m
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { isLockFile } from '../../../src-enclave/common/base/folder-lock.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 import { maskAll } from '../../support/steward.ts';
 import { noLabelFilter } from '../../../src-enclave/common/schemas/datasets/label-review.ts';
 import { isScored, predictTable } from '../../../src-enclave/workflows/runs/table/predict-table.ts';
@@ -227,7 +227,7 @@ it.each([
   });
 });
 
-const seeds = Array.from({ length: isSoak ? 40 : 2 }, (_, seed) => seed);
+const seeds = Array.from({ length: caseCount({ usual: 2, soak: 40 }) }, (_, seed) => seed);
 
 it.each(seeds)(
   'loses no entered label and scores no model on a seen row, through additions, withdrawals and kills (seed %i)',

@@ -7,6 +7,7 @@ import { loggedReleases } from '../../../src-enclave/data/registry/close-release
 import { eraseDataset } from '../../../src-enclave/data/registry/erase-dataset.ts';
 import { patients, Site } from '../../support/restored-site.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { caseCount } from '../../support/soak.ts';
 
 type Fact = {
   readonly kind: 'withdrawn' | 'erased' | 'run' | 'exported' | 'gap';
@@ -148,7 +149,9 @@ async function expectAgreement(site: Site, model: Model, trail: string): Promise
   });
 }
 
-it.each([1, 2])('agrees with the reference model in sequence %i', async (seed) => {
+const seeds = Array.from({ length: caseCount({ usual: 1, soak: 20 }) }, (_, at) => at + 1);
+
+it.each(seeds)('agrees with the reference model in sequence %i', async (seed) => {
   const site = await Site.create();
   const model = new Model();
   // Every operation occurs three times, in a random order.

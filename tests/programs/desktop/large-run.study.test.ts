@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { enclaveInTest } from '../../support/enclave-in-test.ts';
 import { followRun } from '../../support/followed-run.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const module = join(import.meta.dirname, '../../support/synthetic-enclave.ts');
 
-const rounds = isSoak ? 500 : 100;
+const rounds = caseCount({ usual: 100, soak: 500 });
 
 it('a long run of 50 hospitals sends at most ten progress notices a second, and the enclave stays responsive', async () => {
   const args = ['--round-ms', '0', '--rounds', String(rounds)];

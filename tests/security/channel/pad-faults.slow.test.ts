@@ -15,9 +15,10 @@ import { memoryTransport, type Transport } from '../../../src-enclave/security/c
 import { issuedBook, serverSide, smallSizes } from '../../support/issued-pads.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { connected } from './parties.ts';
+import { caseCount } from '../../support/soak.ts';
 
 const halfBytes = 400_000;
-const seeds = process.env['CLOISTER_SOAK'] === undefined ? 2 : 50;
+const seeds = caseCount({ usual: 2, soak: 50 });
 
 /** For each side, how often each byte of its sending half has protected a message. */
 type Uses = Readonly<Record<'a' | 'b', Uint8Array>>;

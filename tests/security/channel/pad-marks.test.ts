@@ -8,7 +8,7 @@ import {
   type Marks,
   type MarksStore,
 } from '../../../src-enclave/security/channel/pad-marks.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 
 const sizes = { half: 1500, block: 16, window: 90 };
 
@@ -134,7 +134,7 @@ class World {
   }
 }
 
-const interleavings = isSoak ? 200_000 : 2000;
+const interleavings = caseCount({ usual: 2000, soak: 200_000 });
 
 describe('the usage marks of a pad book', () => {
   it(`never let a byte be used twice, in ${interleavings} interleavings of crashes, backups and clones`, async () => {

@@ -13,7 +13,7 @@ import {
   type TransferOptions,
 } from '../../../src-enclave/security/channel/transfers.ts';
 import { memoryTransport } from '../../../src-enclave/security/channel/transport.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 
 const refusal = (code: string): unknown => expect.objectContaining({ code });
 const key = randomBytes(32);
@@ -192,7 +192,7 @@ describe('a transfer', () => {
 
 describe('arbitrary incoming messages', () => {
   /** All of them in `npm run soak`. */
-  const runs = isSoak ? 1_000_000 : 5000;
+  const runs = caseCount({ usual: 5000, soak: 1_000_000 });
   const count = fc.nat(8).map((value) => Buffer.from([0, 0, 0, value]));
   const id = fc.constantFrom(Buffer.alloc(32), Buffer.alloc(32, 1));
   const built = fc

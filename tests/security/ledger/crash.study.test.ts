@@ -13,7 +13,7 @@ import {
   segmentPath,
 } from '../../../src-enclave/security/ledger/segments.ts';
 import { verifyChain } from '../../../src-enclave/security/ledger/verify-chain.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount, isSoak } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { event, linesOf, numbersIn, openSmall, readFiles, writeChain, writeFiles } from './support/chains.ts';
 
@@ -156,7 +156,7 @@ function forgetfulDisk(random: Random): ForgetfulDisk {
 
 it('keeps every acknowledged entry after a power cut', async () => {
   const random = createRandom(7, 'power');
-  for (let trial = 0; trial < (isSoak ? 100 : 6); trial++) {
+  for (let trial = 0; trial < caseCount({ usual: 6, soak: 100 }); trial++) {
     const folder = temporaryFolder();
     const acknowledged: number[] = [];
     for (let session = 0; session < 3; session++) {

@@ -12,10 +12,10 @@ import { openAuditChain } from '../../../src-enclave/security/ledger/audit-chain
 import { readRecords } from '../../../src-enclave/security/ledger/read-chain.ts';
 import { verifyChain } from '../../../src-enclave/security/ledger/verify-chain.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 
 const writer = join(import.meta.dirname, 'support', 'writer.ts');
-const kills = isSoak ? 200 : 12;
+const kills = caseCount({ usual: 12, soak: 200 });
 
 /** Runs a writer, and kills it so long after it began, or after it opened the chain. Gives what it acknowledged. */
 async function killedAfter(

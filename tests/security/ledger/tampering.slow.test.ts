@@ -8,7 +8,7 @@ import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import { openAuditChain } from '../../../src-enclave/security/ledger/audit-chain.ts';
 import type { Head } from '../../../src-enclave/security/ledger/head.ts';
 import { verifyChain } from '../../../src-enclave/security/ledger/verify-chain.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import {
   deposit,
@@ -27,7 +27,7 @@ import {
 
 const events = 30;
 /** Random places that are tried; twenty times as many in a soak. */
-const tries = (count: number): number => (isSoak ? 5 * count : count / 4);
+const tries = (count: number): number => caseCount({ usual: count / 4, soak: 5 * count });
 let files: Segments = new Map();
 let lines: readonly PlacedLine[] = [];
 let deposited: Head | null = null;

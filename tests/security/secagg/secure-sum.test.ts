@@ -7,9 +7,9 @@ import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import type { SumQuestion } from '../../../src-enclave/common/wire/secure-sum.ts';
 import { respond, UnsafeQuestion } from '../../../src-enclave/security/secagg/sum-hospital.ts';
 import { askOne, beginSum, bytesFrom, maskedView, membersOf, randomRound, sumOf } from './summing.ts';
-import { isSoak } from '../../support/soak.ts';
+import { caseCount, isSoak } from '../../support/soak.ts';
 
-const rounds = isSoak ? 10_000 : 16;
+const rounds = caseCount({ usual: 16, soak: 10_000 });
 
 it('gives the exact sum of the received contributions, or nothing, in seeded rounds with dropouts at every stage', () => {
   const outcomes = Array.from({ length: rounds }, (_, seed) => randomRound(seed));

@@ -6,9 +6,9 @@ import { expect, it } from 'vitest';
 import { textOfCda } from '../../../../src-enclave/data/readers/documents/cda-text.ts';
 import { textOfHtml } from '../../../../src-enclave/data/readers/documents/html-text.ts';
 import { textOfRtf } from '../../../../src-enclave/data/readers/documents/rtf-text.ts';
-import { isSoak } from '../../../support/soak.ts';
+import { caseCount } from '../../../support/soak.ts';
 
-const runs = { numRuns: isSoak ? 200_000 : 300 };
+const runs = { numRuns: caseCount({ usual: 300, soak: 200_000 }) };
 const madeOf = (pieces: string): fc.Arbitrary<string> =>
   fc
     .array(fc.oneof(fc.constantFrom(...pieces.split('|')), fc.string({ maxLength: 3 })), { maxLength: 60, size: 'max' })

@@ -16,9 +16,9 @@ import { operators } from '../../../../src-enclave/ml/tensor/operators.ts';
 import { goldenPath } from '../../../support/golden.ts';
 import { noWeights, operatorProgram } from '../../../support/programs.ts';
 import { randomGraph, wideSizes } from '../../../support/random-graphs.ts';
-import { isSoak } from '../../../support/soak.ts';
+import { caseCount } from '../../../support/soak.ts';
 
-const graphs = isSoak ? 400 : 12;
+const graphs = caseCount({ usual: 12, soak: 400 });
 const executor = new WasmExecutor(noWeights, { threads: 2 });
 afterAll(async () => await executor.dispose());
 

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { Failure } from '../../../../src-enclave/common/base/failure.ts';
 import { isDoubt } from '../../../../src-enclave/common/schemas/datasets/plausibility.ts';
 import { fileFormats, labelForms, loadWritten, rowsOf, type Cells } from '../../../support/label-forms.ts';
-import { isSoak } from '../../../support/soak.ts';
+import { caseCount } from '../../../support/soak.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const vocabularies = [
@@ -43,7 +43,7 @@ it.each(cases)('reads %s in every file format', async (_, form) => {
       expect([format, rowsOf(read), read.notes.filter(isDoubt)]).toEqual([format, expected(data), []]);
     }
   });
-  await fc.assert(property, { numRuns: isSoak ? 30 : 1 });
+  await fc.assert(property, { numRuns: caseCount({ usual: 1, soak: 30 }) });
 });
 
 const damages = fc.record({
@@ -108,5 +108,5 @@ it.each(cases)('reads damaged %s as the same rows, or refuses it', async (_, for
       expect(rowsOf(read)).toEqual(expected(data).slice(0, hasFooter ? -1 : undefined));
     },
   );
-  await fc.assert(property, { numRuns: isSoak ? 400 : 4 });
+  await fc.assert(property, { numRuns: caseCount({ usual: 4, soak: 400 }) });
 });
