@@ -118,6 +118,17 @@ provide_smollm2() {
   if [ -f "$path" ]; then export CLOISTER_SMOLLM2=$path; fi
 }
 
+# Creates `scratch_folder` for the tests' temporary files. Many tests wait for a disk to sync, so it is in memory if that has 4 GB free
+# and lets programs run.
+create_scratch_folder() {
+  local parent=${TMPDIR:-/tmp} free_kb options
+  free_kb=$(df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 { print $4 }')
+  options=$(findmnt --noheadings --output OPTIONS /dev/shm 2>/dev/null)
+  if [ "${free_kb:-0}" -ge 4000000 ] && [[ $options != *noexec* ]]; then parent=/dev/shm; fi
+  scratch_folder=$(mktemp -d "$parent/cloister-XXXX")
+  temporary_folders+=("$scratch_folder")
+}
+
 # vitest_step NAME REPORT COMMAND...: runs a command that starts Vitest, and counts its tests in the total.
 vitest_step() {
   reports+=("$results/$2.json")

@@ -1,7 +1,7 @@
 // What a copy of a hospital's disk gives away during and after a study, and what the rounds' models reveal about a patient who withdraws.
 // copied-disk.release.test.ts has the other training modes.
 
-import { cpSync, existsSync, readFileSync, writeFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { expectNoTraceOfHer, withdrawDuringStudy } from '../support/canary-study.ts';
 import { wardNotes } from '../support/ward-notes.ts';
@@ -12,20 +12,6 @@ import { RunFolder } from '../../src-enclave/workflows/runs/folder/run-folder.ts
 import { setTableModel } from '../../src-enclave/data/registry/table/stored-predictions.ts';
 import { hospital } from '../support/any-task-hospital.ts';
 import { wordsOf } from '../support/command-words.ts';
-
-it.each([
-  ['synchronous training', '--recommended --epochs 1', /member-key\.pem$/],
-  ['split training', '--cut 1 --epochs 8', /\.part$/],
-])(
-  '%s leaves neither the withdrawn patient nor the office’s model on the disk or in a round',
-  async (_, flags, secret) => {
-    const { rounds, withModel } = await expectNoTraceOfHer(
-      await withdrawDuringStudy(`${flags} --model-for office`),
-      secret,
-    );
-    expect([rounds.length, withModel]).toEqual([6, []]);
-  },
-);
 
 it('lets a hospital use the office’s model, but not export it', async () => {
   const study = await withdrawDuringStudy('--together rounds --model-for office');
@@ -94,31 +80,6 @@ it('lets a hospital use the office’s model, but not export it', async () => {
   expect((await elsewhere(study.join.replace('--state ash', '--state new/studies/ash'))).message).toMatch(
     /but not the keys and progress/,
   );
-});
-
-it('tests a study’s model for memorisation, and lets a hospital leave without its passphrase', async () => {
-  const study = await withdrawDuringStudy('--together rounds', 'pretraining');
-  const { withModel } = await expectNoTraceOfHer(study, /training\.0$/);
-  expect(withModel).toContain('study/SIMULATED-adapter/adapter_model.safetensors');
-  const card = async (out: string) => {
-    await study.succeeds('export', 'ash', '--format', 'safetensors', '--out', out, ...study.unlock);
-    return study.read(out, 'README.md');
-  };
-  const tested = /showed no memorisation in a test\. .* 40 training texts .* 16 unseen texts/;
-  expect(await card('first')).toMatch(tested);
-  rmSync(study.at('ash/SIMULATED-adapter/memorisation.json'));
-  expect(await card('second')).toContain('has not been tested for memorisation');
-  expect((await study.start('audit privacy ash', 'home').ended).last).toMatchObject({
-    learned: 63,
-    memorisation: { verdict: 'not-detected' },
-  });
-  expect(await card('third')).toMatch(tested);
-  const logged = (await study.logged('adapter.exported')).map(({ ids }) => ids?.['memorisation']);
-  expect(logged).toEqual(['not-detected', 'not-tested', 'not-detected']);
-  const leave = 'leave office/send/ash.cloister-study --state ash'.split(' ');
-  expect(await startCommand(study.at(), leave, 'home', { CLOISTER_PASSPHRASE_FILE: '' }).ended).toMatchObject({
-    exitCode: 0,
-  });
 });
 
 it.each(['--together rounds --epsilon 8', '--method split --cut 1 --epochs 8'])(

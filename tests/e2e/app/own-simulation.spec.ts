@@ -49,6 +49,7 @@ const withDatasets = (work: (app: RunningApp) => Promise<void>) => async () => {
 
 test(
   'a simulation of one’s own dataset shows its protections, and is listed by its method and adapter',
+  { tag: '@release' },
   withDatasets(async ({ page }) => {
     const press = async (name: string) => await page.getByRole('button', { name, exact: true }).first().click();
     await press('New simulation…');
