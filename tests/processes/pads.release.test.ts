@@ -49,9 +49,10 @@ it('a study that requires one-time pads uses them, and refuses a hospital withou
 });
 
 it.each([
-  ['of the stated size, a study has the linear stage', true],
-  ['too small for the linear stage, a study of release 0.4.0 finishes without it', false],
-])('with a pad book %s', async (_, isLarge) => {
+  ['of the stated size, a study has the linear stage', true, true],
+  ['from pad create that is too small for the linear stage, a study finishes without it', false, true],
+  ['too small for the linear stage, a study of release 0.4.0 finishes without it', false, undefined],
+])('with a pad book %s', async (_, isLarge, waitsForPads) => {
   const folder = temporaryFolder();
   const stop = new AbortController();
   onTestFinished(() => stop.abort());
@@ -67,7 +68,7 @@ it.each([
   const { terms: made, padBookBytes } = z
     .object({ terms: termsSchema, padBookBytes: z.int() })
     .parse(JSON.parse(await run(`study study ${who} ${how} --channel pad`)));
-  const terms = isLarge ? made : { ...made, waitsForPads: undefined };
+  const terms = { ...made, waitsForPads };
   writeFileSync(join(folder, 'study/study.json'), JSON.stringify(terms));
   // The first sum about words alone would need more than the small book has.
   const size = isLarge ? padBookBytes : 3e6;

@@ -7,7 +7,7 @@ import { padUseOf, padWantedCode } from '../../common/schemas/study/pad-use.ts';
 import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
 import { padBytesNeeded, padBytesToBegin } from '../../ml/recipe/pad-need.ts';
 import { formatBytes, formatCount } from '../../reports/format.ts';
-import { booksIn } from '../../security/channel/pad-shelf.ts';
+import { booksIn, type ShelvedBook } from '../../security/channel/pad-shelf.ts';
 import { ownerOf } from './hospital-link.ts';
 import type { Opened } from './open-study-resources.ts';
 
@@ -15,12 +15,15 @@ import type { Opened } from './open-study-resources.ts';
 const toleranceBytes = 2e6;
 const lookEveryMs = 2000;
 
+const leftIn = (books: readonly ShelvedBook[]): number => sumBy(books, ({ left }) => Math.min(left.send, left.receive));
+
 const sayShort = (left: number, needed: number, what: string): string =>
   `The pad book has ${formatBytes(left)} left, but ${what} may need ${formatBytes(needed)}.`;
 
 /**
  * Reports how long the pads will last. Running out within the linear stage could make the whole study abandon it, so a hospital with too
- * few waits for another book first. Under earlier terms it declines that stage instead.
+ * few waits for another book first. Under earlier terms it declines that stage instead. So it does with a book from `pad create`, because
+ * the scripts that make such books never deliver another.
  * @throws As `booksIn` does, and the signal's reason.
  */
 export async function* checkPadSupply(
@@ -30,18 +33,19 @@ export async function* checkPadSupply(
   const [{ terms, validates }, { padFolder }] = [invitation, job];
   // A virtual hospital, which is assigned its rows, gets a new book whenever it needs one.
   if (terms.channel !== 'pad' || padFolder === null || job.data.rows !== null) return;
-  const readLeft = async (): Promise<number> =>
-    sumBy(await booksIn(padFolder, ownerOf(invitation)), ({ left }) => Math.min(left.send, left.receive));
-  let left = await readLeft();
+  const readBooks = async () => await booksIn(padFolder, ownerOf(invitation));
+  const books = await readBooks();
+  const isIssued = books.some(({ book }) => book.owner !== undefined);
+  let left = leftIn(books);
   const hasStage = summedStageOf(terms) !== undefined;
   const hasTrained = (await folder.earlierEvents()).some(({ event }) => event.kind === 'published');
   const isBeginning = !validates && !hasTrained && (await folder.linear.read()) === null;
 
   const toBegin = terms.waitsForPads && hasStage && isBeginning ? padBytesToBegin(terms, model.train.length) : 0;
-  if (left < toBegin) {
+  if (isIssued && left < toBegin) {
     const message = `${sayShort(left, toBegin, 'the study’s first stage')} Ask the study office for another pad book.`;
     yield { kind: 'offline', code: padWantedCode, message, sinceMs: Date.now(), retryInMs: lookEveryMs };
-    while ((left = await readLeft()) < toBegin) {
+    while ((left = leftIn(await readBooks())) < toBegin) {
       await pause(lookEveryMs, undefined, { signal }).catch(() => {});
       signal.throwIfAborted();
     }
@@ -57,7 +61,7 @@ export async function* checkPadSupply(
   const needed = padBytesNeeded(terms, model.train.length);
   if (!isBeginning || left + toleranceBytes >= needed) return;
   // Nothing can replace the linear extractor, so its stage is attempted anyway.
-  const declines = !terms.waitsForPads && hasStage && terms.recipe.form === undefined;
+  const declines = (!terms.waitsForPads || left < toBegin) && hasStage && terms.recipe.form === undefined;
   if (declines) folder.declineLinearStage();
   const outcome = declines
     ? 'This hospital therefore declines the linear stage. If that stage is still to come, the whole study trains without it and may be much less accurate.'
