@@ -7,7 +7,7 @@ export const counts = {
     mayValidate: 'die Studienleitung kann Krankenhäuser einladen, die das Modell nur zum Testen erhalten',
     given: 'keines: Der Adapter {{name}} wird auf allen Ihren Zeilen getestet',
     youValidate: 'keines: Sie erhalten das Modell und testen es auf allen Ihren Zeilen',
-    two: 'sichere Aggregation schützt bei zwei Krankenhäusern wenig: Jedes der beiden kann die Zahlen des anderen errechnen',
+    two: 'sichere Aggregation schützt bei zwei Krankenhäusern wenig: Jedes kann die Zahlen des anderen errechnen',
     single:
       'für ein einzelnes Krankenhaus ist keine sichere Aggregation möglich: Der Server sieht die Zahlen von {{names, list}}, die Studienleitung die Kennzahlen mit Namen',
     exact: 'der Server sieht die exakten Summen der Zeilen und Labels, auch solche unter {{smallest}}',

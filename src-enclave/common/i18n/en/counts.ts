@@ -8,7 +8,7 @@ export const counts = {
     mayValidate: 'the study office can invite hospitals that receive the model only to test it',
     given: 'none: the adapter {{name}} is tested on all your rows',
     youValidate: 'none: you receive the model and test it on all your rows',
-    two: 'secure aggregation gives little protection with two hospitals: each of the two can work out the other’s counts',
+    two: 'secure aggregation gives little protection with two hospitals: each can work out the other’s counts',
     single:
       'secure aggregation is not possible for a single hospital: the server reads the counts of {{names, list}}, and the study office sees the results under that hospital’s name',
     exact: 'the server reads the exact totals of rows and labels, including those below {{smallest}}',
