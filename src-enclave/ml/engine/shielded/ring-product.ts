@@ -21,6 +21,11 @@ const RESULTS_TOGETHER = 72 * 1024;
 /** The maximum number of terms in a float64 sum. 2³¹ · 127 · 2048 is below 2⁵¹, so `wrap` still gets exact low bits. */
 const MAX_SUM_TERMS = 2048;
 const TILE_VALUES = 2 ** 20;
+/**
+ * The total size of the matrices that stay packed. Each takes twice its size, because the runtime frees its unpacked copy in a way that
+ * glibc 2.36 does not reuse. Without a limit, a large model would need twice the memory that memory-need.ts expects.
+ */
+const MAX_PACKED_BYTES = 2 ** 28;
 
 /** A part of a matrix and the session that multiplies by it. `inputs` holds the values unless the session does. */
 type Tile = {
@@ -29,7 +34,7 @@ type Tile = {
   readonly inputs: { readonly matrix?: Tensor };
 };
 type Strip = { readonly width: number; readonly tiles: readonly Tile[] };
-type TiledMatrix = Omit<RingMatrix, 'values'> & { readonly strips: readonly Strip[] };
+type TiledMatrix = Omit<RingMatrix, 'values'> & { readonly isPacked: boolean; readonly strips: readonly Strip[] };
 
 /** Cuts a matrix into strips of columns, and each strip into tiles. */
 function tiled(matrix: RingMatrix): readonly (readonly RingMatrix[])[] {
@@ -62,30 +67,46 @@ export function sessionOptions(provider: string, threads: number): InferenceSess
 export class RingProduct implements Multiplier {
   readonly name: string;
   readonly #form: RingForm;
-  /** The session for all tiles, or null if each tile has its own. */
-  readonly #shared: InferenceSession | null;
+  /** The session for all tiles that do not stay packed. */
+  readonly #shared: InferenceSession;
+  readonly #packableBytes: number;
   readonly #kernels = new Kernels(false);
   readonly #matrices = new Map<number, TiledMatrix>();
 
-  private constructor(name: string, form: RingForm, shared: InferenceSession | null) {
+  private constructor(name: string, form: RingForm, shared: InferenceSession, packableBytes: number) {
     this.name = name;
     this.#form = form;
     this.#shared = shared;
+    this.#packableBytes = packableBytes;
   }
 
-  /** @param provider An ONNX Runtime execution provider. The runtime's error propagates if the provider cannot run this form. */
-  static async create(provider: string, form: RingForm, threads: number): Promise<RingProduct> {
-    // The runtime packs a constant matrix only once, but that takes a session for each tile, and every session starts its own threads.
-    const isPacked = provider === 'cpu' && form === 'int8' && threads === 1;
-    const shared = isPacked
-      ? null
-      : await InferenceSession.create(writeOnnxModel(productModel(form)), sessionOptions(provider, threads));
-    return new RingProduct(`onnxruntime-node ${onnxRuntimeVersion()} ${provider}, ${form} products`, form, shared);
+  /**
+   * @param provider An ONNX Runtime execution provider. The runtime's error propagates if the provider cannot run this form.
+   * @param packableBytes The runtime packs a constant matrix only once. That takes a session for each tile, and every session starts its
+   * own threads, so by default only a multiplier with one thread keeps matrices packed.
+   */
+  static async create(
+    provider: string,
+    form: RingForm,
+    threads: number,
+    packableBytes = provider === 'cpu' && form === 'int8' && threads === 1 ? MAX_PACKED_BYTES : 0,
+  ): Promise<RingProduct> {
+    const shared = await InferenceSession.create(writeOnnxModel(productModel(form)), sessionOptions(provider, threads));
+    const name = `onnxruntime-node ${onnxRuntimeVersion()} ${provider}, ${form} products`;
+    return new RingProduct(name, form, shared, packableBytes);
   }
 
-  async #openTile(tile: RingMatrix): Promise<Tile> {
+  /** The total size of the loaded matrices that stay packed. */
+  get packedBytes(): number {
+    return [...this.#matrices.values()].reduce(
+      (sum, { isPacked, inner, outer }) => sum + (isPacked ? inner * outer : 0),
+      0,
+    );
+  }
+
+  async #openTile(tile: RingMatrix, isPacked: boolean): Promise<Tile> {
     const { values, inner, outer } = tile;
-    if (this.#shared)
+    if (!isPacked)
       return { inner, session: this.#shared, inputs: { matrix: new Tensor('int8', values, [inner, outer]) } };
     const options = { ...sessionOptions('cpu', 1), enableCpuMemArena: false };
     const session = await InferenceSession.create(writeOnnxModel(productModel(this.#form, tile)), options);
@@ -100,21 +121,22 @@ export class RingProduct implements Multiplier {
 
   async load(id: number, matrix: RingMatrix): Promise<void> {
     await this.#unload(id);
+    const isPacked = this.packedBytes + matrix.values.length <= this.#packableBytes;
     const strips: Strip[] = [];
     for (const parts of tiled(matrix)) {
       const tiles: Tile[] = [];
-      for (const part of parts) tiles.push(await this.#openTile(part));
+      for (const part of parts) tiles.push(await this.#openTile(part, isPacked));
       strips.push({ width: expectDefined(parts[0], 'tile').outer, tiles });
     }
-    this.#matrices.set(id, { inner: matrix.inner, outer: matrix.outer, strips });
+    this.#matrices.set(id, { inner: matrix.inner, outer: matrix.outer, isPacked, strips });
   }
 
   async multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
-    const { inner, outer, strips } = expectDefined(this.#matrices.get(id), 'matrix');
+    const { inner, outer, isPacked, strips } = expectDefined(this.#matrices.get(id), 'matrix');
     const all = answer.length / (4 * outer);
-    const maxRows = this.#shared
-      ? ROWS_TOGETHER
-      : Math.min(ROWS_TOGETHER, Math.ceil(RESULTS_TOGETHER / (strips[0]?.width ?? 1)));
+    const maxRows = isPacked
+      ? Math.min(ROWS_TOGETHER, Math.ceil(RESULTS_TOGETHER / (strips[0]?.width ?? 1)))
+      : ROWS_TOGETHER;
     for (const { from, length: count } of pieces(all, maxRows)) {
       const operands = this.#operands(rows.subarray(4 * from * inner, 4 * (from + count) * inner), count, inner);
       let column = 0;
@@ -184,7 +206,7 @@ export class RingProduct implements Multiplier {
 
   async dispose(): Promise<void> {
     for (const id of this.#matrices.keys()) await this.#unload(id);
-    await this.#shared?.release();
+    await this.#shared.release();
   }
 }
 

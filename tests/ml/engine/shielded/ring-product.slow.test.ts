@@ -32,6 +32,28 @@ describe.each([
 });
 
 describe('ring products', () => {
+  it('keep matrices packed only up to a limit, and are exact on both sides of it', async () => {
+    const [rows, inner, outer] = [3, 48, 32];
+    const ring = await RingProduct.create('cpu', 'float64', 1, 2.5 * inner * outer);
+    const x = words(rows * inner);
+    const packedMatrices: number[] = [];
+    // The last matrix replaces the first, and so takes its room.
+    for (const id of [1, 2, 3, 1]) {
+      const matrix = {
+        values: Int8Array.from({ length: inner * outer }, () => random.integer(255) - 127),
+        inner,
+        outer,
+      };
+      await ring.load(id, matrix);
+      packedMatrices.push(ring.packedBytes / (inner * outer));
+      const answer = new Uint8Array(4 * rows * outer);
+      await ring.multiply(id, new Uint8Array(x.buffer), answer);
+      expect(wordsOf(answer)).toEqual(ringProduct(x, matrix));
+    }
+    expect(packedMatrices).toEqual([1, 2, 2, 2]);
+    await ring.dispose();
+  });
+
   it('are reassembled from the products of the rows’ byte planes', () => {
     const kernels = new Kernels();
     const [rows, inner, outer] = [3, 32, 16];
