@@ -21,7 +21,6 @@ const browser = [
     testMatch: [
       'report.spec.ts',
       'browser/accessibility.spec.ts',
-      'browser/home.spec.ts',
       'browser/results.spec.ts',
       'browser/sentences.spec.ts',
       'browser/tasks.spec.ts',

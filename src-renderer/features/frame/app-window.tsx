@@ -16,7 +16,7 @@ import { allStudies, findStudy } from '../../app/study-roles.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useIsNewHere } from '../home/waiting-card.tsx';
+import { startPageOf } from '../home/start-page.ts';
 import { BackupDialogs } from '../data/backup-dialogs.tsx';
 import { RecoverySheetOffer } from '../data/recovery-sheet.tsx';
 import { Banners } from './banners.tsx';
@@ -75,14 +75,14 @@ function itemOf(place: Place): ItemId | null {
 
 export function AppWindow(): ReactElement {
   const place = usePlace((state) => state.place);
-  const isNewHere = useIsNewHere();
+  const startPage = useApp(startPageOf);
   const zoom = useApp(({ settings }) => settings?.settings.zoom ?? 1);
   const shell = useApp(({ info }) => info?.shell ?? 'browser');
   // Electron zooms the page itself, so the window's width in CSS pixels already reflects the zoom.
   const isRail = useIsRail(shell === 'browser' ? zoom : 1) || place.kind === 'import';
   useMenuKeys();
   useJobToasts();
-  const isWelcome = place.kind === 'home' && isNewHere;
+  const isWelcome = place.kind === 'home' && startPage === 'welcome';
   return (
     <>
       <AppFrame

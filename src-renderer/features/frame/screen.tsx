@@ -1,9 +1,13 @@
 // Maps each route to its screen. Most screens are loaded lazily, with placeholders if loading takes a moment.
 
 import { lazy, Suspense, type ReactElement, type ReactNode } from 'react';
+import { Delayed } from '../../components/delayed.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { formatPlace, usePlace, type Place } from '../../app/places.ts';
+import { useApp } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
 import { HomeScreen } from '../home/home-screen.tsx';
-import { useIsNewHere } from '../home/waiting-card.tsx';
+import { startPageOf } from '../home/start-page.ts';
 import { WelcomeScreen } from '../welcome/welcome-screen.tsx';
 import { Arrival } from './arrival.tsx';
 import { CrashBoundary } from './crash-boundary.tsx';
@@ -91,7 +95,17 @@ function screenOf(place: Place): ReactNode {
 }
 
 function HomePlace(): ReactElement {
-  return useIsNewHere() ? <WelcomeScreen /> : <HomeScreen />;
+  const { t } = useTexts();
+  const page = useApp(startPageOf);
+  if (page !== null) return page === 'welcome' ? <WelcomeScreen /> : <HomeScreen />;
+  return (
+    <div className="page">
+      <Delayed>
+        <PageHeader title={t('app.places.home')} />
+      </Delayed>
+      <Loading shapes={['table']} />
+    </div>
+  );
 }
 
 function keyOf(place: Place): string {

@@ -18,8 +18,6 @@ import { WaitingForYou } from './waiting-card.tsx';
 
 export function HomeScreen(): ReactElement {
   const { t } = useTexts();
-  // Until the runs are read, the welcome page may still replace this page, and would discard a file that is being chosen here.
-  const isStaying = useApp(({ runs, runsFailure }) => runs !== null || runsFailure !== null);
   return (
     <div className="page">
       <PageHeader
@@ -37,7 +35,7 @@ export function HomeScreen(): ReactElement {
       <RunningCard />
       <QuestionsCard />
       <OtherRuns />
-      {isStaying && <OwnFileCard />}
+      <OwnFileCard />
     </div>
   );
 }

@@ -91,17 +91,3 @@ export function WaitingForYou(): ReactElement | null {
     </Card>
   );
 }
-
-/** Returns true if the welcome page replaces the home page, because this computer has no run, study, dataset or import. */
-export function useIsNewHere(): boolean {
-  return useApp(
-    (state) =>
-      state.runs?.length === 0 &&
-      state.runsFailure === null &&
-      (state.registered ?? []).length === 0 &&
-      (state.studies ?? []).length + (state.offices ?? []).length === 0 &&
-      state.vault?.state !== 'locked' &&
-      state.vaultFailure === null &&
-      (state.imports ?? []).every((view) => view.state === 'signed'),
-  );
-}
