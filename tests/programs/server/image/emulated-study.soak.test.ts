@@ -76,7 +76,7 @@ it.skipIf(!hasTools)('three hospitals refuse a modified image, and finish a stud
 
   const elsewhere = join(folder, 'another checkout');
   mkdirSync(elsewhere);
-  for (const name of ['assets', 'build', 'src-enclave', 'package.json', 'tsconfig.json', 'LICENSE', 'NOTICE'])
+  for (const name of ['assets', 'bin', 'build', 'src-enclave', 'package.json', 'tsconfig.json', 'LICENSE', 'NOTICE'])
     cpSync(join(root, name), join(elsewhere, name), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(elsewhere, 'node_modules'));
   await run('umask 077; TZ=Asia/Tokyo npm run image -- again --server --packages ../image/packages', elsewhere);
