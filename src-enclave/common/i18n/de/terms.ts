@@ -109,7 +109,8 @@ export const terms = {
     keystream: 'verschlüsselt mit AES-256-GCM',
     pad: 'verschlüsselt mit einem vorab geteilten One-Time-Pad und zusätzlich mit AES-256-GCM; jedes Byte des Pads wird nur einmal benutzt',
   },
-  waitsForPads: 'ist Ihr Schlüsselbuch zu klein oder aufgebraucht, wartet Ihr Computer auf ein weiteres',
+  waitsForPads:
+    'ist ein von der Studienleitung ausgegebenes Schlüsselbuch zu klein oder aufgebraucht, wartet Ihr Computer auf ein weiteres',
   flowerApp:
     'die Flower-App {{app}} führt die Updates auf ihrem Server zusammen, der nicht attestiert ist; auf Ihrem Computer läuft kein Code der App',
   flowerSees: 'Der Betreiber des Servers sieht Ihren Adapter, der Informationen über Ihre Patienten preisgeben kann',

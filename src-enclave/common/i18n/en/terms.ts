@@ -105,7 +105,8 @@ export const terms = {
     keystream: 'encrypted with AES-256-GCM',
     pad: 'encrypted with a pre-shared one-time pad, and again with AES-256-GCM; each byte of the pad is used only once',
   },
-  waitsForPads: 'if your pad book is too small or is used up, your computer waits for another one',
+  waitsForPads:
+    'if a pad book that the study office issued to you is too small or is used up, your computer waits for another one',
   flowerApp:
     'the Flower app {{app}} combines the updates on its server, which is not attested; none of the app’s code runs on your computer',
   flowerSees: 'The server’s operator sees your adapter, which may reveal information about your patients',
