@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { failureReporter } from './tests/runner/vitest-reporter.ts';
+import { isCore } from './tests/support/core-studies.ts';
 
 /** The programs that tests start compile our code once, not each time. */
 const env = {
@@ -40,15 +41,6 @@ const patient = {
 /** A test file's suffix selects its suite (docs/guides/testing.md). Files without one of these suffixes run in `npm test`. */
 const filesOf = (...suffixes: readonly string[]): string[] => suffixes.map((suffix) => `tests/**/*.${suffix}.test.ts`);
 
-/** CLOISTER_STUDIES selects the `core` or the `release` study tests. Without it, both sets run. */
-function selectedStudies(): string[] {
-  const selection = process.env['CLOISTER_STUDIES'];
-  if (selection === undefined) return filesOf('study', 'release');
-  if (selection === 'core') return filesOf('study');
-  if (selection === 'release') return filesOf('release');
-  throw new Error(`CLOISTER_STUDIES must be "core" or "release", not "${selection}".`);
-}
-
 /** Runs the longest tests first, so that no core waits at the end. Projects stay together, because each needs new workers. */
 class StudiesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -81,7 +73,14 @@ export default defineConfig({
       },
       { test: { name: 'unit-vite', include: filesOf('vite'), ...patient, ...shared } },
       { test: { name: 'slow', include: filesOf('slow'), ...patient, ...native } },
-      { test: { name: 'studies', include: selectedStudies(), ...patient, ...native } },
+      {
+        test: {
+          name: 'studies',
+          include: isCore ? filesOf('study') : filesOf('study', 'release'),
+          ...patient,
+          ...native,
+        },
+      },
       {
         test: {
           name: 'soak',

@@ -8,6 +8,7 @@ import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
 import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
 import { cutIntoWindows } from '../../src-enclave/ml/training/batching/cut-windows.ts';
+import { firstInCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { goldenJson } from '../support/golden.ts';
 import { openSite } from '../support/provenance-site.ts';
@@ -63,12 +64,14 @@ it('ends every window with the question, also if the text is truncated', async (
   expect(windows.join('')).toBe(long);
 });
 
-it.each([
+const commands = firstInCore(2, [
   'train',
   'train --epsilon 8',
   'train --shielded --adapter prefix --epochs 1 --learning-rate 0.01',
   'simulate --hospitals 2 --rounds 1 --no-local --method split --spf 0.5',
-])('%s saves a model that scores the same when it is loaded', async (command) => {
+]);
+
+it.each(commands)('%s saves a model that scores the same when it is loaded', async (command) => {
   const { run, json } = await place();
   const { last } = await run(`${command} ${asked} --no-words --out run`);
   const adapter = command.includes('prefix') ? 'prefix' : command.includes('spf') ? 'lora' : 'head';
@@ -103,7 +106,7 @@ it('exports a model whose tokenizer asks the question, and passes it on to later
   expect(lossIn(exported.last)).toBeCloseTo(lossIn(own.last), 4);
 });
 
-it.each(['', '--epsilon 8'])('trains in a study with secure aggregation %s', async (privacy) => {
+it.each(firstInCore(1, ['--epsilon 8', '']))('trains in a study with secure aggregation %s', async (privacy) => {
   const { at } = await place();
   const own = wordsOf(`--data ${at('notes.csv')} ${columns}`);
   const terms = `--task classification --labels north,south --model ${at('decoder')} --question ${question} --licence MIT`;

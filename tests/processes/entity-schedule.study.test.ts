@@ -6,15 +6,18 @@ import { expect, it } from 'vitest';
 import { rowsUsed } from '../../src-enclave/common/schemas/study/rows-used.ts';
 import { readSidecar } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
 import { wordsOf } from '../support/command-words.ts';
+import { firstInCore } from '../support/core-studies.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
 
-it.each([
-  ['--together steps', 'step', 162],
+const modes = firstInCore(1, [
   ['--cut 1', 'server-step', 320],
-])('with %s, trains for 16 epochs on 80 rows of entity lists', async (mode, kind, steps) => {
+  ['--together steps', 'step', 162],
+] as const);
+
+it.each(modes)('with %s, trains for 16 epochs on 80 rows of entity lists', async (mode, kind, steps) => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   const spans = [0, 6].map((start) => ({ start, end: start + 5, label: 'Sign' }));

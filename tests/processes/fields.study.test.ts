@@ -13,6 +13,7 @@ import { plainPrediction } from '../../src-enclave/programs/cli/answer-command.t
 import { predictTexts } from '../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../src-enclave/workflows/runs/predict/predictor.ts';
 import { cliHere } from '../support/cli-here.ts';
+import { isCore } from '../support/core-studies.ts';
 import { asJsonLines, filledLetters, surgeryDictionary } from '../support/filled-forms.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import {
@@ -164,43 +165,46 @@ it('imports forms only with their dates kept, and stores no text value that reda
   }
 });
 
-it('gives a simulation and a study the same extractor as centralised training, pools its results by field, and validates it', async () => {
-  const { folder, write, here, read } = setUp();
-  const trained = testOf(await here(`train ${data} --schema dictionary.csv --out trained`));
-  expect(await here(`simulate ${data} --schema dictionary.csv --hospitals 3 --out simulated`)).toMatchObject({
-    federated: { form: trained.form },
-    localOnly: { form: { fields: { length: 5 } } },
-  });
-  const hospitals = ['ash', 'birch', 'cedar'].map((name, at) => {
-    write(
-      `${name}.json`,
-      JSON.stringify({ train: range(20 * at, 20 * at + 20), val: [], test: range(60 + 10 * at, 70 + 10 * at) }),
+it.skipIf(isCore)(
+  'gives a simulation and a study the same extractor as centralised training, pools its results by field, and validates it',
+  async () => {
+    const { folder, write, here, read } = setUp();
+    const trained = testOf(await here(`train ${data} --schema dictionary.csv --out trained`));
+    expect(await here(`simulate ${data} --schema dictionary.csv --hospitals 3 --out simulated`)).toMatchObject({
+      federated: { form: trained.form },
+      localOnly: { form: { fields: { length: 5 } } },
+    });
+    const hospitals = ['ash', 'birch', 'cedar'].map((name, at) => {
+      write(
+        `${name}.json`,
+        JSON.stringify({ train: range(20 * at, 20 * at + 20), val: [], test: range(60 + 10 * at, 70 + 10 * at) }),
+      );
+      const rows = `--data ${join(folder, 'letters.jsonl')} --text text --split ${join(folder, `${name}.json`)}`;
+      return [name, wordsOf(`${rows} --threads 1`)] as const;
+    });
+    const study = '--task fields --schema dictionary.csv --secure-aggregation --results pooled'.split(' ');
+    const { view, saved } = await runStudyHere({ folder, study, hospitals: Object.fromEntries(hospitals) });
+
+    const extractorOf = (adapter: string): string =>
+      readFileSync(join(folder, adapter, 'word_head.safetensors'), 'base64');
+    for (const adapter of ['simulated/adapter', ...saved, 'ash/SIMULATED-adapter'])
+      expect(extractorOf(adapter), adapter).toBe(extractorOf('trained/adapter'));
+    expect(view.counts?.[0]?.pooled?.model).toMatchObject({ examples: 30, form: trained.form });
+    expect(read(`${saved[0]}/README.md`)).toContain('Dates were read before redaction');
+    expect(read('study/results/report.html')).toMatch(/A linear model chose the value of each field/);
+    const kinds = disclosuresOf(termsSchema.parse(JSON.parse(read('study/study.json'))), { hasNoise: false }).map(
+      ({ kind }) => kind,
     );
-    const rows = `--data ${join(folder, 'letters.jsonl')} --text text --split ${join(folder, `${name}.json`)}`;
-    return [name, wordsOf(`${rows} --threads 1`)] as const;
-  });
-  const study = '--task fields --schema dictionary.csv --secure-aggregation --results pooled'.split(' ');
-  const { view, saved } = await runStudyHere({ folder, study, hospitals: Object.fromEntries(hospitals) });
+    expect(kinds).toEqual(['row-count', 'presence', 'linear-sums', 'word-sums', 'test-counts']);
 
-  const extractorOf = (adapter: string): string =>
-    readFileSync(join(folder, adapter, 'word_head.safetensors'), 'base64');
-  for (const adapter of ['simulated/adapter', ...saved, 'ash/SIMULATED-adapter'])
-    expect(extractorOf(adapter), adapter).toBe(extractorOf('trained/adapter'));
-  expect(view.counts?.[0]?.pooled?.model).toMatchObject({ examples: 30, form: trained.form });
-  expect(read(`${saved[0]}/README.md`)).toContain('Dates were read before redaction');
-  expect(read('study/results/report.html')).toMatch(/A linear model chose the value of each field/);
-  const kinds = disclosuresOf(termsSchema.parse(JSON.parse(read('study/study.json'))), { hasNoise: false }).map(
-    ({ kind }) => kind,
-  );
-  expect(kinds).toEqual(['row-count', 'presence', 'linear-sums', 'word-sums', 'test-counts']);
-
-  const validated = await runStudyHere({
-    folder: temporaryFolder(),
-    study: ['--validate', join(folder, saved[0] ?? ''), '--secure-aggregation', '--results', 'pooled'],
-    hospitals: Object.fromEntries(hospitals),
-  });
-  expect(validated.view.counts?.[0]?.pooled?.model).toMatchObject({
-    examples: 90,
-    form: { right: 90, fields: { length: 5 } },
-  });
-});
+    const validated = await runStudyHere({
+      folder: temporaryFolder(),
+      study: ['--validate', join(folder, saved[0] ?? ''), '--secure-aggregation', '--results', 'pooled'],
+      hospitals: Object.fromEntries(hospitals),
+    });
+    expect(validated.view.counts?.[0]?.pooled?.model).toMatchObject({
+      examples: 90,
+      form: { right: 90, fields: { length: 5 } },
+    });
+  },
+);

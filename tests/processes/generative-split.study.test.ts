@@ -19,6 +19,7 @@ import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 import { folderDigests, recordedEvents } from '../support/cli-runs.ts';
 import { writeEveryTask } from '../support/combinations.ts';
 import { wordsOf } from '../support/command-words.ts';
+import { isCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { removeFolder } from '../support/temporary-folder.ts';
 
@@ -108,7 +109,7 @@ it('leaves the deltas only in its adapter, which the app then opens', async () =
   expect(parameters).toEqual(flatParameters(definition.layout, saved.parameters));
 });
 
-it('opens an interrupted run with the server’s deltas, and resumes it to the same result', async () => {
+it.skipIf(isCore)('opens an interrupted run with the server’s deltas, and resumes it to the same result', async () => {
   const run = join(folder, 'stopped');
   await onProcesses({ out: run }, (round) => round === 1);
   const { shared, serverEvaluation } = await journalOf('stopped');

@@ -10,6 +10,7 @@ import { describeTerms } from '../../src-enclave/programs/cli/describe-terms.ts'
 import { runHere } from '../support/cli-here.ts';
 import { writeEveryTask } from '../support/combinations.ts';
 import { wordsOf } from '../support/command-words.ts';
+import { firstInCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { removeFolder, temporaryFolder } from '../support/temporary-folder.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
@@ -73,7 +74,7 @@ async function simulate(flags: string, interruptAt?: Parameters<typeof runHere>[
 const trainingLosses = (events: readonly RunEvent[]) =>
   events.flatMap((event) => (event.kind === 'round' ? event.loss : []));
 
-it.each([...modes, '--method split'])('a simulation with %s keeps its best round', async (mode) => {
+it.each(firstInCore(2, ['--method split', ...modes]))('a simulation with %s keeps its best round', async (mode) => {
   const flags = `${generation} --answer answer --no-local ${mode} --split`;
   const chosen = await simulate(`${flags} split.json`);
   const last = await simulate(`${flags} unvalidated.json`);
@@ -103,10 +104,13 @@ it('keeps the last round under differential privacy', async () => {
   expect(read('plan.json').toString()).not.toContain('keepsBestRound');
 });
 
-it.each([
-  ...[...modes, '--cut 1', '--cut 1 --spf 0.5'].map((mode) => [`${generation} ${mode}`, '--answer answer', 1] as const),
+const studyModes = ['--cut 1 --spf 0.5', ...modes.toReversed(), '--cut 1'];
+const studies = [
+  ...studyModes.map((mode) => [`${generation} ${mode}`, '--answer answer', 1] as const),
   [`${entities} --mode steps --frozen-layers 1`, '--label spans', 3] as const,
-])('a study with %s tells everybody the kept round', async (flags, column, keptRound) => {
+];
+
+it.each(firstInCore(2, studies))('a study with %s tells everybody the kept round', async (flags, column, keptRound) => {
   const own = temporaryFolder();
   await writeInputs(own);
   const joining = wordsOf(`${data} ${column} --split split.json`);

@@ -22,6 +22,7 @@ import {
 } from '../support/combinations.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
 import { wordsOf } from '../support/command-words.ts';
+import { firstInCore } from '../support/core-studies.ts';
 
 cacheAssertions();
 
@@ -55,7 +56,8 @@ const run = async (line: string, out: string, interruptAt?: Parameters<typeof ru
 const lossOf = (end: CliEnd): number => (resultOf(end).federated ?? resultOf(end).test)?.loss ?? Number.NaN;
 const stepLosses = ({ events }: CliEnd) => events.flatMap((event) => (event.kind === 'step' ? [event.loss] : []));
 
-it.each(lines)('%s', async (line) => {
+// The first lines cover the most pairs, and every mode, adapter and protection.
+it.each(firstInCore(13, lines))('%s', async (line) => {
   const out = `run-${lines.indexOf(line)}`;
   const end = await run(line, out);
   expect(lossOf(end)).toBeGreaterThanOrEqual(0);

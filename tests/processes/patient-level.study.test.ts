@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { loadAdapter } from '../../api/index.js';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
+import { firstInCore, isCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { patientTables } from '../support/patient-notes.ts';
 import { openSite } from '../support/provenance-site.ts';
@@ -28,11 +29,13 @@ async function place() {
 
 const weightsIn = (folder: string): string => readFileSync(`${folder}/adapter_model.safetensors`, 'base64');
 
-it.each([
+const commands = firstInCore(1, [
   'train --epochs 1',
   'simulate --hospitals 2 --rounds 1 --no-local',
   'simulate --hospitals 2 --rounds 1 --no-local --method split',
-])('%s learns the same adapter with --patient-level as from a file of joined notes', async (command) => {
+]);
+
+it.each(commands)('%s learns the same adapter with --patient-level as from a file of joined notes', async (command) => {
   const { run, at, read } = await place();
   await run(`${command} ${training} --data notes.csv --patient-level --out patients`);
   await run(`${command} ${training} --data joined.csv --out joined`);
@@ -95,7 +98,7 @@ it('joins the notes of a registered dataset, with differential privacy and witho
   expect((await run(`evaluate --adapter run ${dataset} --part all`)).last).toMatchObject({ test: { examples: 39 } });
 });
 
-it('gives the results of the joined file in a study with secure aggregation', async () => {
+it.skipIf(isCore)('gives the results of the joined file in a study with secure aggregation', async () => {
   const { at, model } = await place();
   const pooled = async (file: string, ...flags: string[]) => {
     const own = wordsOf(`--data ${at(file)} ${columns}`);

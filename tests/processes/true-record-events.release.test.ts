@@ -8,6 +8,7 @@ it.each([
   ['swapped', 'all', 'all'],
   ['off-linear', 'all', 'all'],
   ['off-steps', 'all', 'all'],
+  ['leaves-linear', 'abandoned', 'none'],
   ['away-steps', 'all', 'some'],
   ['leaves-steps', 'all', 'some'],
   ['changes-linear', 'abandoned', 'all'],

@@ -4,10 +4,6 @@
 import { expect, it } from 'vitest';
 import { expectTrueRecord } from '../support/federation/study-life.ts';
 
-it('reports an abandoned linear stage, and does not credit the hospital that left it', async () => {
-  expect(await expectTrueRecord('leaves-linear')).toEqual({ linear: 'abandoned', steps: 'none' });
-});
-
 it('tells a slow hospital and the office that it was in no training step', async () => {
   expect(await expectTrueRecord('slow')).toEqual({ linear: 'all', steps: 'none' });
 });

@@ -168,23 +168,27 @@ test('the sample opens a blank form, and has enough filled ones for a test run',
   });
 });
 
-test('a form with a date continues in the import wizard, where its fields can be edited', async () => {
-  await withApp(async (app) => {
-    const { page } = app;
-    await chooseLetters(app);
-    await page.getByLabel('Field name').fill('Visit');
-    await choose(page, /Type/, 'Date');
-    await see(app, 'Two people must sign');
-    await start(app);
-    await see(app, 'The form has a date field');
-    await press(app, 'Full import…');
-    await press(app, 'Back');
-    await press(app, 'Define fields…');
-    await expect(page.getByLabel('Field name')).toHaveValue('Visit');
-    await choose(page, /Type/, 'Yes or no');
-    await press(app, 'Use these fields');
-    await see(app, 'yes/no');
-    await press(app, 'Check for identifiers');
-    await expect(page.getByRole('button', { name: 'Continue to approval' })).toBeEnabled();
-  });
-});
+test(
+  'a form with a date continues in the import wizard, where its fields can be edited',
+  { tag: '@release' },
+  async () => {
+    await withApp(async (app) => {
+      const { page } = app;
+      await chooseLetters(app);
+      await page.getByLabel('Field name').fill('Visit');
+      await choose(page, /Type/, 'Date');
+      await see(app, 'Two people must sign');
+      await start(app);
+      await see(app, 'The form has a date field');
+      await press(app, 'Full import…');
+      await press(app, 'Back');
+      await press(app, 'Define fields…');
+      await expect(page.getByLabel('Field name')).toHaveValue('Visit');
+      await choose(page, /Type/, 'Yes or no');
+      await press(app, 'Use these fields');
+      await see(app, 'yes/no');
+      await press(app, 'Check for identifiers');
+      await expect(page.getByRole('button', { name: 'Continue to approval' })).toBeEnabled();
+    });
+  },
+);

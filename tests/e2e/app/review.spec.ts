@@ -50,7 +50,7 @@ const tasks = ['classification', 'multi-label', 'spans', 'generation', 'fields']
 
 test(
   '20 predictions per task are accepted with one key each, and none is lost when the enclave is killed',
-  { tag: ['@electron-smoke', '@release'] },
+  { tag: '@release' },
   async () => {
     await withQuestions(tasks, async (app) => {
       const { page } = app;

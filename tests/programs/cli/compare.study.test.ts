@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { readEvents } from '../../../src-enclave/reports/read-events.ts';
 import { cliHere } from '../../support/cli-here.ts';
 import { dataFlags, tasks, writeEveryTask } from '../../support/combinations.ts';
+import { firstInCore } from '../../support/core-studies.ts';
 import { freePort } from '../../support/free-port.ts';
 import { patients, Site } from '../../support/restored-site.ts';
 import { writePassphrase } from '../../support/steward.ts';
@@ -69,7 +70,7 @@ it('estimates first, resumes where it stopped, and runs only what is missing', a
   expect(readFileSync(join(folder, 'all', 'report.html'), 'utf8')).toMatch(/P-tuning v2, unshielded[^]*<svg/);
 });
 
-it.each(tasks)('gives the scores of its runs, or a reason, with %s', async (task) => {
+it.each(firstInCore(2, tasks))('gives the scores of its runs, or a reason, with %s', async (task) => {
   const { folder, compare } = await workplace();
   const isLinear = task.includes('minilm-med');
   const flags = `${task} ${dataFlags(task)} ${isLinear ? '--hospitals 2' : quick} --methods local,prefix,split --out all`;

@@ -8,6 +8,7 @@ import { readSidecar } from '../../../src-enclave/ml/model/adapters/adapter-file
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { wordsOf } from '../../support/command-words.ts';
+import { isCore } from '../../support/core-studies.ts';
 import { runRealStudy } from '../../support/real-study.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
@@ -84,7 +85,7 @@ it('refuses summary decoding for a model that writes no responses', async () => 
   expect(refusalOf(end, 'option-invalid')).toMatch(/Summary decoding needs a model that responds in free text/);
 });
 
-it('is chosen by each hospital of a study, for its test and for its adapter', async () => {
+it.skipIf(isCore)('is chosen by each hospital of a study, for its test and for its adapter', async () => {
   const { folder } = await setUp();
   let printed = '';
   await runRealStudy({

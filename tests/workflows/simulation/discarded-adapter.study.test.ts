@@ -12,6 +12,7 @@ import { inFolder, runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
 import { collect } from '../../support/collect.ts';
 import { flagsOf } from '../../support/combinations.ts';
+import { firstInCore } from '../../support/core-studies.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { growingDataset, letters } from '../../support/growing-dataset.ts';
@@ -39,7 +40,7 @@ it.each([
   expect(closingTable(resultOf(await runHere(`${command} ${flags}`.split(' '), await workplace())))).toMatch(shown);
 });
 
-it.each(['--together steps', '--together rounds', '--method split'])(
+it.each(firstInCore(1, ['--method split', '--together steps', '--together rounds']))(
   'simulate %s gives the discarded adapter the same score with and without a server',
   async (mode) => {
     const folder = await workplace();
