@@ -78,7 +78,9 @@ type SimilarLetter = NonNullable<AdditionSummary['similarLetters']>['letters'][n
 
 export const saySimilarLetter = ({ row, storedRow, storedFile }: SimilarLetter, language: ResultLanguage): string =>
   renderMessage(
-    sentence('additions.similarLetter', { row: String(row), storedRow: String(storedRow), storedFile }),
+    storedRow === null
+      ? sentence('additions.similarToFile', { row: String(row), storedFile })
+      : sentence('additions.similarLetter', { row: String(row), storedRow: String(storedRow), storedFile }),
     language,
   );
 

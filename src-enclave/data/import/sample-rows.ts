@@ -29,6 +29,8 @@ async function firstRecords(path: string, options: ReadOptions, consent?: Previe
   const records = await readFirst(path, { ...options, listsIdentifiers: true }, maxSearchedRows, undefined, watch);
   const shown = records.filter((record, row) => {
     const patientId = watch.patientIdOf(record);
+    // Without `consent`, nobody has said yet what the values mean, so one that is not understood may be a refusal.
+    if (consent === undefined && !watch.mayUse(patientId, row, 'use')) return false;
     return !isExcluded?.(record) && ![...watch.sources.values()].some((source) => source.hasRefused(patientId, row));
   });
   return shown.slice(0, maxRows).map((record) => ({ fields: record.fields, own: cells.of(record) }));

@@ -91,8 +91,7 @@ export async function* readLetterFolder(
       context.progress.advance(file.sizeBytes);
       context.progress.sample(file.sizeBytes);
       sampled += file.sizeBytes;
-      if ('remarks' in letter) for (const remark of letter.remarks) context.log.note(remark);
-      if ('remarks' in letter && mayBeScan(path, letter)) context.log.note('scanned-pages');
+      if ('remarks' in letter) noteRemarks(context, path, letter);
       if ('wrong' in letter) context.log.reject(name, 1, letter.kind, letter.wrong, letter.sentence);
       else if (typeof spans === 'number')
         context.log.reject(
@@ -158,6 +157,13 @@ async function readLetter(
 /** Only a PDF's pictures are measured, so any other document with a picture and a line of text may be a stamped scan. */
 const mayBeScan = (path: string, { text, remarks }: ExtractedText): boolean =>
   !/\.pdf$/i.test(path) && remarks.has('pictures') && text !== '' && text.length <= maxStampCharacters;
+
+function noteRemarks({ log }: ReadContext, path: string, letter: ExtractedText): void {
+  // A scanned PDF is left out with a note of its own.
+  const isScan = /\.pdf$/i.test(path) && letter.text.trim() === '';
+  for (const remark of letter.remarks) if (!isScan || remark !== 'pictures') log.note(remark);
+  if (mayBeScan(path, letter)) log.note('scanned-pages');
+}
 
 function noteEmpty({ log }: ReadContext, { path }: SourceFile): void {
   if (/\.pdf$/i.test(path)) log.note('scans');

@@ -133,6 +133,11 @@ export class DatasetRegistry {
     return this.#vault.database.all(sql, [dataset], versionRow).map(registered);
   }
 
+  /** Returns the cards of the versions that have not been removed, oldest first. */
+  storedCards(dataset: string): DatasetCard[] {
+    return this.versionsOf(dataset).flatMap(({ card, state }) => (state === 'removed' ? [] : card));
+  }
+
   setState(dataset: string, version: number, state: RegisteredVersion['state']): void {
     this.#vault.database.run('update dataset_version set state = ? where dataset = ? and version = ?', [
       state,

@@ -22,11 +22,8 @@ export async function checkFile(
   const options = { encoding: reading.encoding ?? undefined, sheet: reading.sheet ?? undefined };
   const columns = { text, pair: pair ?? undefined, label: answer, person: answers.person };
   const screened = await screenPatients({ ...columns, path, reading: options }, answers, { refusals });
-  const [refused, withdrawn] = [new Set<number>(), new Set(screened.withdrawn)];
-  const skips: typeof screened.isRefused = (record, row) => {
-    if (screened.isRefused(record, row)) refused.add(row);
-    return refused.has(row) || withdrawn.has(row);
-  };
+  const withdrawn = new Set(screened.withdrawn);
+  const skips: typeof screened.isRefused = (record, row) => screened.isRefused(record, row) || withdrawn.has(row);
   const { raws, notes } = await readRows(
     {
       path,
@@ -55,6 +52,6 @@ export async function checkFile(
   return {
     ...summariseLabels(names, rows),
     rows: raws.length,
-    notes: [...leftOutNotes({ refused: refused.size, withdrawn: withdrawn.size }), ...notes],
+    notes: [...leftOutNotes({ refused: screened.refusedRows.size, withdrawn: withdrawn.size }), ...notes],
   };
 }

@@ -74,14 +74,15 @@ export async function loadPlainFile(
   controls: FileControls,
   load: (options: DatasetOptions) => Promise<TaskDataset>,
 ): Promise<TaskDataset> {
-  const { person, recognised, isRefused, withdrawn } = await screenPatients(options, choices, controls);
-  const refused = new Set<number>();
+  const {
+    person,
+    recognised,
+    isRefused,
+    refusedRows: refused,
+    withdrawn,
+  } = await screenPatients(options, choices, controls);
   const keepsSplit = choices.hasFileDefaults === false;
-  const skips: typeof isRefused = (record, row) => {
-    if (!isRefused(record, row)) return false;
-    refused.add(row);
-    return !keepsSplit;
-  };
+  const skips: typeof isRefused = (record, row) => isRefused(record, row) && !keepsSplit;
   const read = await load({ ...options, person, reading: { ...options.reading, skips } });
   const inSets = new Set(Object.values(read.examples).flatMap((part) => part.map(({ row }) => row)));
   const countIn = (rows: Iterable<number>): number => [...rows].filter((row) => inSets.has(row)).length;

@@ -27,3 +27,9 @@ it('redacts a number that only its column’s name marks as an identifier', asyn
   expect((await firstRows(file, {})).rows[0]).toEqual([redacted, redacted, '54', 'LVEF was 54%.']);
   expect((await sampleRows(file, {}, { letter: 'text', mrn: 'answer' }))[0]?.outcome).toEqual(redacted);
 });
+
+it('hides a row whose consent is not understood, until somebody has said what it means', async () => {
+  const file = join(temporaryFolder(), 'clinic.csv');
+  writeFileSync(file, 'consent,letter\nrather not,The knee hurts.\nyes,The wound has healed.\n');
+  expect((await firstRows(file, {})).rows).toEqual([['yes', 'The wound has healed.']]);
+});

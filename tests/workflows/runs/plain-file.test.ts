@@ -72,7 +72,12 @@ it('leaves out every row of a patient who has refused or has not consented, befo
   await expect(load(letters(0, 40, { consent: 'no' }))).rejects.toThrow('No usable row');
 });
 
-it('applies a decision under a placeholder ID only to its own row', async () => {
+it('applies a refusal under a placeholder ID to every row with it, as an import does', async () => {
+  const rows = changed(40, (at) => ({ consent: at === 0 ? 'no' : 'yes', ...(at < 2 && { patient: 'unknown' }) }));
+  expect(rowsOf(await load(rows, { person: 'patient' }))).toEqual(range(2, 40));
+});
+
+it('applies a consent under a placeholder ID only to its own row', async () => {
   const rows = changed(40, (at) => ({ consent: at === 0 ? '' : 'yes', ...(at < 2 && { patient: 'unknown' }) }));
   expect(rowsOf(await load(rows, { person: 'patient' }))).toEqual(range(1, 40));
 });

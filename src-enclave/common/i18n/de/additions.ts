@@ -33,6 +33,7 @@ export const additions = {
   earlierCertificates:
     'Als diese Datei zuvor hinzugefügt wurde, sind Briefe entfallen. Diese Bescheinigungen nennen die betroffenen Modelle: {{certificates}}.',
   similarLetters: 'Briefe ohne eigene ID, die einem gespeicherten Brief ihres Patienten fast gleichen: {{rows}}.',
+  similarToFile: 'Zeile {{row}} gleicht fast einem Brief aus {{storedFile}}.',
   similarLetter: 'Zeile {{row}} gleicht fast der Zeile {{storedRow}} aus {{storedFile}}.',
   movedLetters: 'Falsch zugeordnete Briefe, die zu einem anderen Patienten wechseln: {{rows}}.',
   runs: 'Diese Modelle wurden mit entfallenden Briefen trainiert und behalten das Gelernte: {{runs}}.',

@@ -39,7 +39,7 @@ export const consentReading = {
   leaveOutHelp: 'Das ist erforderlich, wenn die Rechtsgrundlage die individuelle Einwilligung ist.',
   idKind: 'Art der Patienten-ID',
   idKindHelp: 'Eine Entscheidung gilt für alle Datensätze mit derselben Art von ID.',
-  idKinds: { hospital: 'Gilt im ganzen Krankenhaus', own: 'Gilt nur in diesem Projekt' },
+  idKinds: { hospital: 'Gilt im ganzen Krankenhaus', own: 'Von diesem Projekt vergeben' },
   whoseIds: {
     question: 'Wen bezeichnen die Patienten-IDs dieser Datei?',
     same: 'Dieselben Patienten wie in „{{name}}“',

@@ -32,6 +32,7 @@ export const additions = {
   earlierCertificates:
     'Letters left when this file was added before. These certificates name the affected models: {{certificates}}.',
   similarLetters: 'Letters without a record ID that nearly equal a stored letter of their patient: {{rows}}.',
+  similarToFile: 'Row {{row}} nearly equals a letter of {{storedFile}}.',
   similarLetter: 'Row {{row}} nearly equals row {{storedRow}} of {{storedFile}}.',
   movedLetters: 'Misfiled letters that move to another patient: {{rows}}.',
   runs: 'These models have trained on letters that leave, and keep what they have learned: {{runs}}.',

@@ -29,7 +29,7 @@ export const consentReading = {
   leaveOutHelp: 'This is required if the legal basis is individual consent.',
   idKind: 'Kind of patient ID',
   idKindHelp: 'A decision applies to every dataset with the same kind of ID.',
-  idKinds: { hospital: 'Used throughout the hospital', own: 'Used only in this project' },
+  idKinds: { hospital: 'Used throughout the hospital', own: 'Given out by this project' },
   whoseIds: {
     question: 'Whom do the patient IDs in this file mean?',
     same: 'The same patients as in “{{name}}”',

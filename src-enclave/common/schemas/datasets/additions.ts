@@ -82,7 +82,7 @@ export const additionSummarySchema = z.object({
   similarLetters: z
     .object({
       /** Each has its row in this file, and says from where the stored letter came. */
-      letters: z.array(z.object({ row: count, storedRow: count, storedFile: z.string() })),
+      letters: z.array(z.object({ row: count, storedRow: count.nullable(), storedFile: z.string() })),
       /** True until the user has said whether they replace the stored ones. */
       isOpen: z.boolean(),
     })

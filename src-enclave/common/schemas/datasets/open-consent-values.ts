@@ -10,14 +10,17 @@ export const columnSeparator = '::';
 
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
+/** Returns a value of `--consent-values` in which the user has only to replace each MEANING. */
+export const meaningPairs = (unanswered: readonly ConsentValue[], namesColumns: boolean): string =>
+  unanswered
+    .map(({ column, value }) => `${namesColumns ? column + columnSeparator : ''}${value || emptyValue}=MEANING`)
+    .join(',');
+
 function flagsFor(unanswered: readonly ConsentValue[]): string {
   const [only, second] = new Set(unanswered.map(({ column }) => column));
   if (only === undefined) return '--accept-consent';
-  const pairs = unanswered.map(
-    ({ column, value }) => `${second === undefined ? '' : column + columnSeparator}${value || emptyValue}=MEANING`,
-  );
   const column = second === undefined ? ` --consent-column ${quoted(only)}` : '';
-  return `--accept-consent${column} --consent-values ${quoted(pairs.join(','))}`;
+  return `--accept-consent${column} --consent-values ${quoted(meaningPairs(unanswered, second !== undefined))}`;
 }
 
 /** Returns the arguments of the message about the values that stop a file, or null if there are none. */

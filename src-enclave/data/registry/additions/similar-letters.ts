@@ -7,7 +7,7 @@ import { readableMarks } from '../consent/known-patients.ts';
 import { textMark } from '../row-marks.ts';
 import { nearEquality, wordPairsOf } from '../same-letter.ts';
 import type { KnownLetter } from './changed-patients.ts';
-import { fileOfRow, filesOf } from './dataset-files.ts';
+import { fileOfRow, filesOf, sourceRowOf } from './dataset-files.ts';
 import type { AdditionContext, Matched } from './match-addition.ts';
 import type { IncomingRow } from './read-addition.ts';
 import { ancestorsOf } from './table-lineage.ts';
@@ -74,7 +74,7 @@ export async function withCorrections(
   const files = filesOf(context.data, context.card);
   const letters = similar.map(({ incoming, stored }) => ({
     row: incoming.row.sourceRow,
-    storedRow: stored.sourceRow ?? stored.row + 1,
+    storedRow: sourceRowOf(context.card, stored),
     storedFile: fileOfRow(files, stored)?.fileName ?? '',
   }));
   const summary: AdditionSummary['similarLetters'] =

@@ -123,9 +123,7 @@ export async function withholdValues({
 }): Promise<void> {
   const revision = storedRevision(vault);
   for (const dataset of datasets.names()) {
-    const cards = datasets
-      .versionsOf(dataset)
-      .flatMap(({ card, state }) => (state === 'removed' || card.labelled ? [] : card));
+    const cards = datasets.storedCards(dataset).filter(({ labelled }) => !labelled);
     for (const card of new Map(cards.map((one) => [tableVersionOf(one), one])).values()) {
       const excluded = await datasets.excludedRows(card).catch(nullIfUnreadable);
       const marks = excluded?.size ? [...(await datasets.marks.of(card))] : [];

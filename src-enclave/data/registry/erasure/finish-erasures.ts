@@ -56,7 +56,7 @@ function replaceSegments({ vault, datasets }: Store, card: DatasetCard, segments
 async function emptyRows(store: Store, dataset: string): Promise<boolean> {
   const { vault, datasets } = store;
   const gate = datasets.consent.gateOf(dataset);
-  const versions = datasets.versionsOf(dataset).flatMap(({ card, state }) => (state === 'removed' ? [] : card));
+  const versions = datasets.storedCards(dataset);
   // Versions share most of their files, so each is rewritten once.
   const rewritten = new Map<string, Segment | null>();
   let isComplete = true;

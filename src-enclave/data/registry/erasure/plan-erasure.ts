@@ -28,9 +28,6 @@ export type ErasurePlan = {
 
 const tableKey = (card: DatasetCard): string => `${card.dataset} ${layoutOf(card)} ${tableVersionOf(card)}`;
 
-const storedVersions = ({ datasets }: Stores, dataset: string): DatasetCard[] =>
-  datasets.versionsOf(dataset).flatMap(({ card, state }) => (state === 'removed' ? [] : card));
-
 /** Returns the register's items for these rows, with every text and patient that they have had in the versions of their table. */
 async function itemsOf(data: Stores, removals: Removals): Promise<Removal[]> {
   const items: Removal[] = [];
@@ -40,7 +37,7 @@ async function itemsOf(data: Stores, removals: Removals): Promise<Removal[]> {
     if (card === undefined || positions.size === 0) continue;
     const records = card.labelled ? undefined : recordMarks(data, card);
     const letters = new Map<string, ErasedLetter>();
-    for (const version of storedVersions(data, card.dataset).filter((one) => tableKey(one) === key)) {
+    for (const version of data.datasets.storedCards(card.dataset).filter((one) => tableKey(one) === key)) {
       const marks = (await readableMarks(data, version)) ?? [];
       for (const row of positions) {
         const { text, person = null, isErased } = marks[row] ?? {};
@@ -121,7 +118,7 @@ async function planForWithdrawn(
   for (const dataset of names) {
     const gate = data.datasets.consent.gateOf(dataset);
     const isMeant = testFor?.(dataset);
-    const versions = storedVersions(data, dataset);
+    const versions = data.datasets.storedCards(dataset);
     const tables = new Set(tableVersions(data, dataset).map(({ version }) => version));
     const counts = { erased: 0, kept: 0 };
     // The newest version of a table says whose letter a row is, because a misfiled one may have moved.

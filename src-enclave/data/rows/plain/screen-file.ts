@@ -5,13 +5,12 @@ import { basename } from 'node:path';
 import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import type { ConsentAnswer } from '../../../common/schemas/datasets/consent-reading.ts';
 import { OpenQuestion } from '../../../common/schemas/datasets/file-questions.ts';
-import { columnSeparator, emptyValue } from '../../../common/schemas/datasets/open-consent-values.ts';
+import { emptyValue, meaningPairs } from '../../../common/schemas/datasets/open-consent-values.ts';
 import { fixedColumnKinds } from '../../../common/schemas/datasets/source-kinds.ts';
 import { findColumn } from '../../readers/column-names.ts';
 import { ConsentWatch } from '../../readers/consent-watch.ts';
 import { readRecords } from '../../readers/read-records.ts';
-import type { NumberedRecord, ReadControls, ReadOptions, SourceRecord } from '../../readers/source-types.ts';
-import { isMissingId } from '../leakage/likely-patients.ts';
+import type { NumberedRecord, ReadControls, ReadOptions } from '../../readers/source-types.ts';
 import { PatientColumnSearch, expectOneGrouping, type IdColumn } from './patient-column.ts';
 
 export type PlainFile = {
@@ -33,22 +32,16 @@ export type ScreenedFile = {
   readonly recognised: IdColumn | undefined;
   /** Tests whether the file's own decisions forbid the use of a row. */
   readonly isRefused: NonNullable<ReadOptions['skips']>;
+  /** The rows that `isRefused` has found so far. */
+  readonly refusedRows: ReadonlySet<number>;
   /** Reads the file again. */
   readonly records: (options: ReadOptions, revisions?: ReadControls['revisions']) => AsyncIterable<NumberedRecord>;
 };
 
-/** A placeholder such as "unknown" is no ID, so a consent in one such row must not admit the others. */
-class PlainConsentWatch extends ConsentWatch {
-  override patientIdOf(record: SourceRecord): string {
-    const id = super.patientIdOf(record);
-    return isMissingId(id) ? '' : id;
-  }
-}
-
 function watchFor(person: string | null, file: PlainFile, redact = (value: string) => value): ConsentWatch {
   const { consent: { columns, fhirKinds } = {}, notConsent = [] } = file.consent;
   const ignored = [...file.used, ...notConsent, ...(person === null ? [] : [person])];
-  return new PlainConsentWatch(person, ignored, { columns, fhirKinds, redact });
+  return new ConsentWatch(person, ignored, { columns, fhirKinds, redact });
 }
 
 /** @throws Failure option-invalid if a named column is missing, or if a value has no meaning yet. */
@@ -58,11 +51,10 @@ function expectAnswered({ columns, unanswered }: ConsentWatch, path: string): vo
     throw failureFor('option-invalid', 'consentColumnMissing', { column: missing.given.column });
   if (unanswered.length === 0) return;
   const values = unanswered.map(({ column, value }) => ({ column, value: value || emptyValue }));
-  const names = values.map(({ column, value }) => column + columnSeparator + value);
   const open = {
     name: basename(path),
     columns: [...new Set(values.map(({ column }) => column))].join(','),
-    pairs: names.map((name) => `${name}=MEANING`).join(','),
+    pairs: meaningPairs(unanswered, true),
   };
   throw new OpenQuestion({ kind: 'consent', values }, failureMessage('consentValuesOpen', open));
 }
@@ -108,10 +100,15 @@ export async function screenFile(
     expectAnswered(consent, path);
     watches.push(consent);
   }
+  const refusedRows = new Set<number>();
   return {
     idColumns: named === undefined ? found.map(({ name }) => name) : [named],
     recognised: found.find(({ identifiesPatients }) => identifiesPatients),
-    isRefused: (record, row) => watches.some((watch) => !watch.mayUse(watch.patientIdOf(record), row)),
+    isRefused: (record, row) => {
+      if (watches.some((watch) => !watch.mayUse(watch.patientIdOf(record), row))) refusedRows.add(row);
+      return refusedRows.has(row);
+    },
+    refusedRows,
     records: (options, revisions) => readRecords(path, { ...reading, ...options }, { ...controls, revisions }),
   };
 }

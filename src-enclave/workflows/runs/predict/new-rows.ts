@@ -25,6 +25,7 @@ import { readLabelSets } from '../../../data/rows/label-sets.ts';
 import { LanguageSample } from '../../../data/identifiers/language-sample.ts';
 import { expectRedactable } from '../../../data/rows/plain/redactable.ts';
 import { leftOutNotes } from '../../../common/i18n/left-out-messages.ts';
+import type { ScreenedFile } from '../../../data/rows/plain/screen-file.ts';
 import { screenPatients, type PatientChoices } from '../plain-file.ts';
 import { patientCases } from './patient-cases.ts';
 
@@ -34,7 +35,7 @@ export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   /** True to record where each row comes from, for merging a patient's letters. */
   readonly hasOrigins?: boolean;
   readonly consent?: Pick<PatientChoices, 'consentColumn' | 'consentValues' | 'notConsent'>;
-  readonly isRefused?: ReadOptions['skips'];
+  readonly refusals?: Pick<ScreenedFile, 'isRefused' | 'refusedRows'> | undefined;
 };
 
 type RowModel = Pick<ModelFacts, 'task' | 'labels' | 'patientLevel'>;
@@ -107,7 +108,7 @@ const readOptionsOf = ({ encoding, sheet, hiddenRows, fileColumn }: NewSource['r
 });
 
 /**
- * Returns the test for the rows that the file's own decisions forbid to use.
+ * Reads the file's own decisions, which may forbid the use of some rows.
  * @param isIdOfPatient True if the ID column identifies the patient and not the row.
  * @throws Failure as `screenPatients` does.
  */
@@ -116,11 +117,11 @@ export async function refusalsIn(source: NewSource, isIdOfPatient: boolean, cont
   const columns = { text, pair: pair ?? undefined, label: label ?? undefined };
   const person = isIdOfPatient ? (id ?? undefined) : undefined;
   const file = { ...columns, person, path: source.path, reading: readOptionsOf(source.reading) };
-  return (await screenPatients(file, { ...source.consent, withoutPerson: true }, controls)).isRefused;
+  return await screenPatients(file, { ...source.consent, withoutPerson: true }, controls);
 }
 
 async function* fileRows(
-  { path, reading, columns, hasOrigins = false, isRefused }: NewSource,
+  { path, reading, columns, hasOrigins = false, refusals }: NewSource,
   { task, labels }: Pick<ModelFacts, 'task' | 'labels'>,
   controls: ReadControls,
 ): AsyncGenerator<NewRow, void, void> {
@@ -128,7 +129,7 @@ async function* fileRows(
   const finder = new ColumnFinder(basename(path), named);
   const options = {
     ...readOptionsOf(reading),
-    skips: isRefused,
+    skips: refusals?.isRefused,
     named,
     isVerbatim: hasOffsets(task),
     codes: columns.label === null || hasOffsets(task) ? [] : [columns.label],
@@ -212,12 +213,7 @@ export async function surveyRows(
   const origins = new Map<number, Origin>();
   const { text, label } = source.columns;
   const languages = new LanguageSample();
-  const refused = new Set<number>();
-  const isRefused: NewSource['isRefused'] = (record, row) => {
-    if (source.isRefused?.(record, row) === true) refused.add(row);
-    return refused.has(row);
-  };
-  for await (const { origin, ...row } of newRows({ ...source, isRefused }, model, { ...controls, onFinish }, notes)) {
+  for await (const { origin, ...row } of newRows(source, model, { ...controls, onFinish }, notes)) {
     if (origin && (origin.file !== undefined || origin.place.size > 0)) origins.set(row.row, origin);
     hash.update(JSON.stringify(row));
     votes.add(row.truth ?? '');
@@ -229,7 +225,8 @@ export async function surveyRows(
     characters += charactersOf(row);
     hasText ||= row.text.trim() !== '';
   }
-  if (!hasText && refused.size > 0) throw failureFor('data-empty', 'allRefused', { name: nameOf(source) });
+  const refused = source.refusals?.refusedRows.size ?? 0;
+  if (!hasText && refused > 0) throw failureFor('data-empty', 'allRefused', { name: nameOf(source) });
   if (!hasText) throw failureFor('data-empty', 'textColumnEmpty', { column: text, name: nameOf(source) });
   if (label !== null && !votes.areKnown)
     throw failureFor('label-unknown', 'otherLabels', {
@@ -237,7 +234,7 @@ export async function surveyRows(
       labels: model.labels.slice(0, 10).join(', ') || phrase('adapterWithoutLabels'),
     });
   if (model.masking) await expectRedactable(languages, source.path);
-  notes.push(...(await check.notes()), ...leftOutNotes({ refused: refused.size }));
+  notes.push(...(await check.notes()), ...leftOutNotes({ refused }));
   if (model.patientLevel) notes.push(noteOf('notes-joined', { rows: joinedRows, patients: rows }));
   return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId, origins };
 }

@@ -79,8 +79,8 @@ export async function planPrediction(
     throw failureFor('option-invalid', 'sourcesUnsupported');
   if (model.form !== undefined && request.columns.label !== null)
     throw failureFor('option-invalid', 'formWithoutTruth');
-  const isRefused = await refusalsIn(request, Boolean(model.patientLevel) || Boolean(request.patients), controls);
-  const survey = await surveyRows({ ...request, isRefused, hasOrigins: Boolean(request.patients) }, model, controls);
+  const refusals = await refusalsIn(request, Boolean(model.patientLevel) || Boolean(request.patients), controls);
+  const survey = await surveyRows({ ...request, refusals, hasOrigins: Boolean(request.patients) }, model, controls);
   if (request.patients && survey.firstWithoutId !== null)
     throw failureFor('data-invalid', 'rowWithoutId', { row: String(survey.firstWithoutId), name: nameOf(request) });
   expectRoom(survey.rows, request);
@@ -88,7 +88,7 @@ export async function planPrediction(
     model.form && request.patients
       ? patientNotes(model.form, request.patients, survey.origins, request.columns.id)
       : [];
-  return { ...request, isRefused, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
+  return { ...request, refusals, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
 }
 
 /** Returns everything about a model that determines its predictions. */
