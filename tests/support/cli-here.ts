@@ -45,7 +45,9 @@ export async function cliHere(
       },
     },
   };
-  const exitCode = await inFolder(folder, async () => await runProgram([...words, '--json'], context));
+  // Wrapping the office's key takes a second, or writes to the developer's keystore. office-key.test.ts tests it.
+  const flags = words[0] === 'study' ? ['--plain-office-key', '--json'] : ['--json'];
+  const exitCode = await inFolder(folder, async () => await runProgram([...words, ...flags], context));
   return { exitCode, lines: context.stdout.lines, stderr: context.stderr.text };
 }
 

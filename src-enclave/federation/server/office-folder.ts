@@ -35,7 +35,7 @@ export type OfficeFolder = {
   readonly path: string;
   readonly terms: StudyTerms;
   readonly studySecret: Uint8Array;
-  /** The office's private key. Null if it has a passphrase and was not unlocked. */
+  /** The office's private key. Null if it is wrapped and was not unlocked. */
   readonly office: KeyObject | null;
   /** The office's public key, as 64 hexadecimal digits. */
   readonly officeKey: string;

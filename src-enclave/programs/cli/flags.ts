@@ -13,10 +13,18 @@ export const passphraseFlag: Flag = [
   'file whose first line is the stored data’s passphrase, if no keystore is used',
 ];
 
-export const officeKeyGroup: FlagGroup = [
-  'A protected key:',
-  ['--office-passphrase-file <file>', 'file whose first line is the passphrase of the study office’s key'],
+const officePassphraseFlag = [
+  '--office-passphrase-file <file>',
+  'file whose first line is the passphrase of the study office’s key',
+] as const;
+
+const newOfficeKeyGroup: FlagGroup = [
+  'The study office’s key:',
+  [...officePassphraseFlag, 'in a real study, the stored data’s passphrase file, or else the keystore'],
+  ['--plain-office-key', 'leave the key of a real study unprotected'],
 ];
+
+export const officeKeyGroup: FlagGroup = ['A protected key:', [...officePassphraseFlag, 'CLOISTER_PASSPHRASE_FILE']];
 
 function flagFor(name: string, { kind, value, help, otherwise, default: usual }: Option): Flag {
   const flag =
@@ -41,7 +49,10 @@ const sealedModelGroup: FlagGroup = ['A model that only the study office may tak
 
 export const simulateFlags = groupsOf(commandOptions.simulate);
 export const trainFlags = groupsOf(commandOptions.train);
-export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, ['Withdrawal check:', passphraseFlag]);
+export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, newOfficeKeyGroup, [
+  'Withdrawal check:',
+  passphraseFlag,
+]);
 export const evaluateFlags = groupsOf(commandOptions.evaluate);
 export const generateFlags = groupsOf(commandOptions.generate).toSpliced(-1, 0, sealedModelGroup);
 export const answerFlags = groupsOf(commandOptions.answer).toSpliced(-1, 0, sealedModelGroup);

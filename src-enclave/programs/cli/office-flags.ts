@@ -12,7 +12,7 @@ const passphrase: readonly FlagGroup[] = [
   [
     'Options:',
     ['--new-passphrase-file <file>', 'file whose first line is the new passphrase', 'asked for'],
-    ['--remove', 'remove the passphrase'],
+    ['--remove', 'leave the key unprotected'],
   ],
   ...usual,
 ];

@@ -7,12 +7,8 @@ import { markInConfinedProcess } from '../../workflows/host/marks-host.ts';
 import { openHospitalData, type HospitalData } from '../../data/registry/hospital-data.ts';
 import { systemKeystore, type Keystore } from '../../security/storage/keystore.ts';
 import { createVault, openVault, openVaultBeside, vaultStatus, type Vault } from '../../security/storage/vault.ts';
-import {
-  minPassphraseLength,
-  type Passphrase,
-  type Protection,
-  type Unlock,
-} from '../../security/storage/vault-key.ts';
+import type { Passphrase, Protection, Unlock } from '../../security/storage/vault-key.ts';
+import { minPassphraseLength } from '../../security/storage/wrapped-key.ts';
 import type { Invocation } from './invocation.ts';
 import { optionalText, readGiven } from './read-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
@@ -125,7 +121,8 @@ export async function confirmPassphrase(prompter: Prompter, first: string, next:
   if (first !== second) throw new Failure('option-invalid', `The passphrases do not match. ${next}`);
 }
 
-async function passphraseOf({ given, context }: Invocation): Promise<Passphrase | null> {
+/** Reads the file that `--passphrase-file` or the environment names. Returns null if there is none. @throws Failure option-invalid. */
+export async function passphraseOf({ given, context }: Invocation): Promise<Passphrase | null> {
   const path = optionalText(given, 'passphraseFile') ?? context.environment['CLOISTER_PASSPHRASE_FILE'] ?? null;
   return path === null || path === '' ? null : await readPassphrase(path);
 }

@@ -19,13 +19,13 @@ import {
   type SentFiles,
   type ServerTerms,
 } from '../../federation/server/office-folder.ts';
-import { createStudy } from '../../workflows/studies/create-study.ts';
+import { createOffice } from '../../workflows/studies/create-study.ts';
 import { rememberOffice } from '../../workflows/host/known-offices.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { describeTerms } from './describe-terms.ts';
 import { optionalText, readPolicy, requiredText, wholeNumber } from './read-flags.ts';
 import { localRecords } from './local-records.ts';
-import { officePassphrase } from './office-passphrase.ts';
+import { describeWrapping, newOfficeWrapping, officePassphrase } from './office-passphrase.ts';
 import { planStudy } from './study-choices.ts';
 import { costOfRounds, describeTrainingMode } from '../../reports/describe-training-mode.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
@@ -72,13 +72,13 @@ function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'fl
 /** @throws Failure. */
 export async function makeStudy(path: string, asked: Invocation): Promise<void> {
   const { isJson, context, print } = asked;
-  const { passphraseFile: _passphraseFile, ...given } = asked.given;
+  const { passphraseFile: _stored, officePassphraseFile: _own, plainOfficeKey: _plain, ...given } = asked.given;
   const { choices, proposal, like, aboutForm, line: megabitsPerSecond } = await planStudy(given, context);
   const place = placeFlags(given, choices);
   const aboutAdapter: string[] = [];
-  const terms = await createStudy(path, choices, {
-    records: localRecords(asked),
-    warn: (line) => aboutAdapter.push(line),
+  const { terms, folder, wrapping } = await createOffice(path, choices, {
+    release: { records: localRecords(asked), warn: (line) => aboutAdapter.push(line) },
+    chooseWrapping: async () => await newOfficeWrapping(choices.isSimulated, asked),
   });
   const warnings = [
     ...aboutForm,
@@ -90,7 +90,6 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   const { mode, linear, isLinearOnly } = decodeTerms(terms);
   const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, isLinearOnly)];
   const differences = like && differencesFrom(like, terms);
-  const folder = readOfficeFolder(path);
   const files = place === null ? null : await writeFilesToSend(folder, place);
   // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
@@ -131,6 +130,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       `Study office key    ${officeKey}`,
       `Confirmation code   ${code}`,
       `Created ${path}. Do not share this folder: ${studyFiles.officeKey} and ${studyFiles.secret} are secret.`,
+      ...(terms.isSimulated && wrapping === null ? [] : [describeWrapping(wrapping)]),
       ...(files === null ? ['Next, run cloister invite for each hospital.'] : nextSteps(path, terms, files)),
     ],
   );

@@ -10,6 +10,8 @@ import { asFailure, Failure, recordOfFailure } from '../../common/base/failure.t
 import { openParentPort } from '../../common/base/enclave-port.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
+import { systemKeystore } from '../../security/storage/keystore.ts';
+import type { Wrapping } from '../../security/storage/wrapped-key.ts';
 import { usualThreads } from '../../common/options/threads.ts';
 import {
   officeFolders,
@@ -19,6 +21,7 @@ import {
 } from '../../common/schemas/study/office-work.ts';
 import { invitedDays } from '../../common/schemas/study/invited-days.ts';
 import { problemsOfForm, type StudyDraft } from '../../common/schemas/study/study-form.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { openServerLayers } from '../../workflows/runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../../federation/server/evidence/provider.ts';
 import {
@@ -32,7 +35,7 @@ import { listeningAddress, serveStudy, type Serving } from '../../federation/ser
 import { logLevels } from '../../federation/server/server-log.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
 import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
-import { createStudy } from '../../workflows/studies/create-study.ts';
+import { createOffice, createStudy } from '../../workflows/studies/create-study.ts';
 import { issuePadFolders, moveServerPads } from '../../workflows/studies/office-pads.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
 import { planForm } from './plan-form.ts';
@@ -51,7 +54,15 @@ async function canListen(server: string): Promise<boolean> {
   });
 }
 
-async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promise<StudyDraft> {
+/** Only the key of a simulated study may stay plain. @throws Failure office-locked. */
+async function wrappingOf(isSimulated: boolean, passphrase: string | null): Promise<Wrapping | null> {
+  if (isSimulated && passphrase === null) return null;
+  const keystore = systemKeystore();
+  if (passphrase !== null || (await keystore.isAvailable())) return { passphrase, keystore };
+  throw failureFor('office-locked', 'officeKeyNeedsPassphrase');
+}
+
+async function make({ form, folder, storeRoot, runsRoot, passphrase }: Work<'make'>): Promise<StudyDraft> {
   const [problem] = problemsOfForm(form);
   if (problem !== undefined) return { problem };
   const server = form.server.trim();
@@ -61,14 +72,16 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
   const { choices, like } = await planForm(form, { cores, storeRoot, runsRoot });
   const policy = impliedPolicy(choices) ?? form.policy ?? '';
   expectUsable(choices, server, policy);
-  const terms = await createStudy(folder, choices);
-  if (folder !== null)
-    await writeFilesToSend(readOfficeFolder(folder), { server, policy, days: invitedDays }).catch(
-      async (error: unknown) => {
-        await rm(folder, { recursive: true, force: true });
-        throw error;
-      },
-    );
+  const create = async (path: string): Promise<StudyTerms> => {
+    const chooseWrapping = async (): Promise<Wrapping | null> => await wrappingOf(choices.isSimulated, passphrase);
+    const made = await createOffice(path, choices, { chooseWrapping });
+    await writeFilesToSend(made.folder, { server, policy, days: invitedDays }).catch(async (error: unknown) => {
+      await rm(path, { recursive: true, force: true });
+      throw error;
+    });
+    return made.terms;
+  };
+  const terms = await (folder === null ? createStudy(null, choices) : create(folder));
   const pads = terms.channel === 'pad' && { padBytes: padBytesNeeded(terms, statedRows(terms)[0]) };
   return { terms, ...(like && { differences: differencesFrom(like, terms) }), ...pads };
 }

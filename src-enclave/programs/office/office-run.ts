@@ -21,6 +21,7 @@ import {
   type OfficeFolder,
   type UnlockedFolder,
 } from '../../federation/server/office-folder.ts';
+import { hasPassphrase } from '../../federation/server/office-key.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
 import { isNetworkFailure } from '../hospital/relay-pipe.ts';
 import { openOfficeLink, type OfficeLink } from './office-link.ts';
@@ -126,13 +127,13 @@ function withInvited(view: OfficeView, folder: OfficeFolder): OfficeView {
 
 const isOver = ({ state, counts }: OfficeView): boolean => state === 'finished' && pendingCount(counts) === undefined;
 
-function studyOf({ terms, officeKey, office: key }: OfficeFolder, server: string): OfficeStudy {
+function studyOf({ path, terms, officeKey }: OfficeFolder, server: string): OfficeStudy {
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
   const canServe = isSimulated && server.startsWith('ws:');
   const pads = terms.channel === 'pad' && {
     padSizes: statedRows(terms).map((rows) => ({ rows, bytes: padBytesNeeded(terms, rows) })),
   };
-  const ofKey = { officeKey, ...(key === null && { hasPassphrase: true }) };
+  const ofKey = { officeKey, ...(hasPassphrase(path) && { hasPassphrase: true }) };
   return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, ...ofKey, ...pads };
 }
 

@@ -12,7 +12,7 @@ import { hasCode, type Failure } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { readSealedFile, writeSealedFile } from './sealed-file.ts';
-import { recoverySchema } from './vault-key.ts';
+import { bySecretSchema } from './wrapped-key.ts';
 
 /** A relative path with forward slashes. No part of it begins with a dot, so it cannot leave its folder. */
 const innerPath = /^\w[\w.-]*(\/\w[\w.-]*)*$/;
@@ -24,7 +24,7 @@ const manifestSchema = z.object({
   /** Maps each model's folder in the data folder, and then each of its files, to the encrypted copy in the backup. */
   models: z.record(pathSchema, z.record(pathSchema, pathSchema)),
   /** The recovery sheet's copy of the key is kept here instead of in the key file, so that the sheet does not open the backup. */
-  recovery: recoverySchema.optional(),
+  recovery: bySecretSchema.optional(),
   createdAtMs: z.number().optional(),
 });
 export type Manifest = z.infer<typeof manifestSchema>;

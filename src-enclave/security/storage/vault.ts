@@ -11,7 +11,6 @@ import { openContentStore, type ContentStore } from './content-store.ts';
 import type { Keystore } from './keystore.ts';
 import { openVaultDatabase, type VaultDatabase } from './vault-database.ts';
 import {
-  byPassphrase,
   createDataKey,
   makeRecoveryCode,
   openDataKey,
@@ -21,6 +20,7 @@ import {
   type Unlock,
   type VaultFile,
 } from './vault-key.ts';
+import { byPassphrase } from './wrapped-key.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 import { deriveFolderKey, holdRootKey } from '../../common/base/sealed-folders.ts';
 import { failureMessage } from '../../common/i18n/failure-messages.ts';

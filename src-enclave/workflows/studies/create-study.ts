@@ -1,11 +1,14 @@
 // Creates the folder of a new study, with its terms, the initial adapter and the study office's secrets. The server then needs no base
 // model to start from, only the adapter file that the terms identify by hash.
 
-import { generateKeyPairSync, randomBytes } from 'node:crypto';
+import { generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { readOfficeFolder, type OfficeFolder } from '../../federation/server/office-folder.ts';
+import { officeKeyText } from '../../federation/server/office-key.ts';
+import type { Wrapping } from '../../security/storage/wrapped-key.ts';
 import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
 import { serverKeyOf } from '../../security/channel/server-identity.ts';
 import { writeSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
@@ -88,12 +91,14 @@ export async function resolveStudyRecipe(
 /**
  * Creates the study's folder and returns its terms. If `folder` is null, it only returns the terms and writes nothing.
  * @param release Required if the study passes on an earlier adapter (`--from`, `--validate`).
+ * @param keyText Returns the content of the file of the office's key. It is called once the terms are valid, before anything is written.
  * @throws Failure run-exists, model-missing, option-invalid, study-invalid, not-permitted, disk-full, no-permission.
  */
 export async function createStudy(
   folder: string | null,
   choices: StudyChoices,
   release?: StudyRelease,
+  keyText = async (key: KeyObject): Promise<string> => await officeKeyText(key, null),
 ): Promise<StudyTerms> {
   const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, unattested, ...others } = choices;
   const [secret, office] = [randomBytes(32), generateKeyPairSync('ed25519')];
@@ -148,7 +153,8 @@ export async function createStudy(
         { cause: checked.error },
       );
     if (folder === null) return terms;
-    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter, secret, office.privateKey);
+    const key = await keyText(office.privateKey);
+    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter, secret, key);
     const passedOn = validated ?? earlier;
     if (passedOn === undefined) await makeNewFolder(folder).then(write);
     else await releaseToStudy(passedOn, { folder, terms, write }, release);
@@ -159,16 +165,34 @@ export async function createStudy(
   }
 }
 
+type OfficeOptions = {
+  readonly release?: StudyRelease;
+  /** Returns null to leave the office's key plain. It is called once the terms are valid, so that nobody types a passphrase in vain. */
+  readonly chooseWrapping: () => Promise<Wrapping | null>;
+};
+type NewOffice = { readonly terms: StudyTerms; readonly folder: OfficeFolder; readonly wrapping: Wrapping | null };
+
+/** Creates a study whose key is wrapped before it is first written, and returns its unlocked folder. @throws As `createStudy` does. */
+export async function createOffice(path: string, choices: StudyChoices, options: OfficeOptions): Promise<NewOffice> {
+  let office: KeyObject | null = null;
+  let wrapping: Wrapping | null = null;
+  const terms = await createStudy(path, choices, options.release, async (key) => {
+    [office, wrapping] = [key, await options.chooseWrapping()];
+    return await officeKeyText(key, wrapping);
+  });
+  return { terms, folder: { ...readOfficeFolder(path), office }, wrapping };
+}
+
 /** Writes a study's files into a new folder. @throws Failure disk-full, no-permission. */
 export async function writeStudy(
   folder: string,
   terms: StudyTerms,
   adapter: NamedTensors,
   secret = randomBytes(32),
-  officeKey = generateKeyPairSync('ed25519').privateKey,
+  keyText?: string,
 ): Promise<void> {
   await writeSafetensorsFile(join(folder, studyFiles.initialAdapter), adapter);
-  const office = officeKey.export({ type: 'pkcs8', format: 'pem' });
+  const office = keyText ?? (await officeKeyText(generateKeyPairSync('ed25519').privateKey, null));
   await writeFileAtomically(join(folder, studyFiles.officeKey), office, 0o600);
   await writeFileAtomically(join(folder, studyFiles.secret), `${secret.toString('hex')}\n`, 0o600);
   // The terms are written last, because the folder counts as a study only once they exist.

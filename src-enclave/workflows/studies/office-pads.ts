@@ -18,6 +18,7 @@ import {
   unlocked,
   type OfficeFolder,
 } from '../../federation/server/office-folder.ts';
+import { hasPassphrase } from '../../federation/server/office-key.ts';
 import { readServerFile, serverFileSuffix } from '../../federation/server/server-file.ts';
 import { formatBytes } from '../../reports/format.ts';
 import { readInvitation, termsHash } from '../../security/channel/invitation.ts';
@@ -116,7 +117,7 @@ async function expectRoom(folder: string, sides: number, halfBytes: number): Pro
 export async function issuePadFolders(order: PadOrder): Promise<PadFolders> {
   const { hospitals, halfBytes, target, ownShelf, servesHere, passphrase = [] } = order;
   const stored = readOfficeFolder(order.folder);
-  const office = passphrase.length === 0 ? stored : await unlocked(stored, passphrase);
+  const office = passphrase.length === 0 && hasPassphrase(stored.path) ? stored : await unlocked(stored, passphrase);
   expectPadStudy(office);
   for (const hospital of hospitals) expectInvitable(office.terms, hospital);
   if (isUnder(resolve(target), (place) => place === resolve(office.path)))

@@ -88,22 +88,24 @@ export class OfficeRuns {
    * Drafts the terms from a form. If `folder` is given, the study is also created there.
    * @throws Failure with the same errors as `cloister study`.
    */
-  async draft(form: StudyForm, folder: string | null = null): Promise<StudyDraft> {
+  async draft(form: StudyForm, folder: string | null = null, passphrase: string | null = null): Promise<StudyDraft> {
     const { shell, dataRoot, onOutput } = this.#options;
     const { models: storeRoot, runs: runsRoot } = dataFolders(dataRoot);
-    const work = { kind: 'make', form, folder, storeRoot, runsRoot } as const;
+    const work = { kind: 'make', form, folder, storeRoot, runsRoot, passphrase } as const;
     const done = await runOfficeWork(work, shell.fork, onOutput);
     if (done.kind !== 'made') throw new TypeError('the office process returned no study draft');
     return done.draft;
   }
 
   /** @throws Failure as for `draft`, or option-invalid if the form is invalid. */
-  async make(form: StudyForm): Promise<OfficeRecord> {
+  async make({ passphrase, ...form }: StudyForm & { readonly passphrase?: string | undefined }): Promise<OfficeRecord> {
     const { offices } = dataFolders(this.#options.dataRoot);
     const folder = resolve(offices, freeName(offices, slugOf(form.title) || 'study', ''));
-    const made = await this.draft(form, folder);
+    const made = await this.draft(form, folder, passphrase ?? null);
     if ('problem' in made) throw failureFor('option-invalid', 'studyFormInvalid', { problem: made.problem.code });
-    if (form.serving === 'here') await this.#add(folder).server.setWanted(true);
+    const office = this.#add(folder);
+    if (passphrase !== undefined) office.passphrase = [passphrase];
+    if (form.serving === 'here') await office.server.setWanted(true);
     return await this.open(folder);
   }
 

@@ -20,6 +20,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { BroughtIntoView } from '../../components/brought-into-view.tsx';
 import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
 import { Form } from '../../components/form.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -28,6 +29,7 @@ import { describeFailure, detailOf, failureOf } from '../../app/failures.ts';
 import { formatPlace, go, type Place } from '../../app/places.ts';
 import { useApp, useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useNewPassphrase } from '../data/use-new-passphrase.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { MethodCard, useCutProblem } from '../new-simulation/method-card.tsx';
 import { useModelProblem } from '../new-simulation/model-select.tsx';
@@ -40,6 +42,7 @@ import { firstForm, repeatedForm } from './first-form.ts';
 import { AboutCard, HospitalsCard, LearnedCard, ProtectionCard, ServerCard } from './study-cards.tsx';
 import { HiddenOptionsCard } from './hidden-options-card.tsx';
 import { TermDifferences } from './term-differences.tsx';
+import '../data/data.css';
 import './new-study.css';
 import { allStudies, findStudy } from '../../app/study-roles.ts';
 
@@ -97,6 +100,9 @@ function NewStudy({
   const [found, setFound] = useState<readonly FormProblem[] | null>(null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [isPending, setPending] = useState(false);
+  const newPassphrase = useNewPassphrase();
+  const hasKeystore = useApp(({ vault }) => vault?.isKeystoreAvailable === true);
+  const needsPassphrase = drafted?.terms.isSimulated === false && !hasKeystore;
   const form = { ...first, ...changed };
   const model = useApp(({ models }) => models?.find(({ name }) => name === form.model)) ?? null;
   const cutProblem = useCutProblem(form.method, model);
@@ -120,7 +126,9 @@ function NewStudy({
     setDrafted(draft);
   };
   const make = async (): Promise<void> => {
-    const { id } = await api.office.make(form);
+    const passphrase = needsPassphrase ? newPassphrase.take() : undefined;
+    if (passphrase === null) return;
+    const { id } = await api.office.make({ ...form, ...(passphrase !== undefined && { passphrase }) });
     if (dataset !== undefined) changeDraft(id, { source: datasetSource(dataset) });
     go({ kind: 'study', id, tab: null });
   };
@@ -149,6 +157,15 @@ function NewStudy({
         <PlainTerms study={study} />
         <CostCard terms={terms} />
         <AllTerms study={study} />
+        {needsPassphrase && (
+          <Card title={t('office.passphrase.title')}>
+            <div className="stack loose vault-form">
+              <p>{t('office.passphrase.needed')}</p>
+              {newPassphrase.fields}
+            </div>
+          </Card>
+        )}
+        {!terms.isSimulated && hasKeystore && <Note tone="info">{t('office.passphrase.inKeystore')}</Note>}
         {failed}
         <div className="row wrap">
           <Button variant="primary" isPending={isPending} onPress={() => void act(make)} autoFocus>

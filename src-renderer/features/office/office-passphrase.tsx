@@ -11,7 +11,8 @@ import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { describeFailure, failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { minPassphraseLength, PassphraseField } from '../data/passphrase-field.tsx';
+import { PassphraseField } from '../data/passphrase-field.tsx';
+import { useNewPassphrase } from '../data/use-new-passphrase.tsx';
 import '../data/data.css';
 
 export function OfficeUnlock({ id }: Pick<OfficeRecord, 'id'>): ReactElement {
@@ -52,11 +53,8 @@ type DialogProps = { readonly record: OfficeRecord; readonly onClose: () => void
 
 export function PassphraseDialog({ record: { id, study }, onClose }: DialogProps): ReactElement {
   const { t } = useTexts();
-  const [first, setFirst] = useState('');
-  const [second, setSecond] = useState('');
-  const [isAsked, setAsked] = useState(false);
+  const { fields, take } = useNewPassphrase();
   const [isPending, setPending] = useState(false);
-  const isShort = first.length < minPassphraseLength;
   const protect = async (passphrase: string | null): Promise<void> => {
     setPending(true);
     const isDone = await succeeds(api.office.protect({ id, passphrase }));
@@ -66,8 +64,8 @@ export function PassphraseDialog({ record: { id, study }, onClose }: DialogProps
     onClose();
   };
   const save = (): void => {
-    setAsked(true);
-    if (!isShort && first === second) void protect(first);
+    const passphrase = take();
+    if (passphrase !== null) void protect(passphrase);
   };
   return (
     <Dialog
@@ -85,18 +83,7 @@ export function PassphraseDialog({ record: { id, study }, onClose }: DialogProps
     >
       <div className="stack loose">
         <p>{t('office.passphrase.text')}</p>
-        <PassphraseField
-          label={t('governance.vault.newPassphrase')}
-          value={first}
-          onChange={setFirst}
-          error={isAsked && isShort ? t('governance.vault.short') : undefined}
-        />
-        <PassphraseField
-          label={t('governance.vault.again')}
-          value={second}
-          onChange={setSecond}
-          error={isAsked && !isShort && first !== second ? t('governance.vault.different') : undefined}
-        />
+        {fields}
       </div>
     </Dialog>
   );

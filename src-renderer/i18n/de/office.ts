@@ -61,10 +61,14 @@ export const office: Texts<typeof english> = {
   passphrase: {
     title: 'Schlüssel der Studienleitung schützen',
     text: 'Mit einer Passphrase kann eine Kopie des Studienordners nicht als Studienleitung handeln, etwa um das Modell herunterzuladen. Frühere Kopien und heruntergeladene Ergebnisse sind nicht geschützt. Eine verlorene Passphrase lässt sich nicht wiederherstellen.',
+    needed:
+      'Dieser Computer hat keinen Schlüsselspeicher, daher braucht der Schlüssel eine Passphrase. Cloister fragt nach jedem Start einmal danach. Eine verlorene Passphrase lässt sich nicht wiederherstellen.',
+    inKeystore:
+      'Der Schlüsselspeicher dieses Computers wird den Schlüssel der Studienleitung schützen. Bevor Sie den Studienordner sichern oder verschieben, geben Sie dem Schlüssel unter „Studie verwalten“ eine Passphrase.',
     set: 'Passphrase festlegen',
     remove: 'Passphrase entfernen',
     done: 'Der Schlüssel ist geschützt. Ersetzen Sie frühere Kopien des Studienordners.',
-    removed: 'Der Schlüssel hat keine Passphrase mehr.',
+    removed: 'Der Schlüssel ist nicht mehr geschützt. Eine Kopie des Studienordners kann als Studienleitung handeln.',
     lockedTitle: 'Der Schlüssel der Studienleitung ist gesperrt',
     locked: 'Geben Sie die Passphrase ein, um die Studie zu verfolgen und zu verwalten, bis Sie Cloister schließen.',
   },

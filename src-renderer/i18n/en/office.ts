@@ -58,10 +58,14 @@ export const office = defineTexts({
   passphrase: {
     title: 'Protect the study office’s key',
     text: 'With a passphrase, a copy of the study’s folder cannot act as the study office, for example to download the model. Earlier copies and downloaded results are not protected. A lost passphrase cannot be recovered.',
+    needed:
+      'This computer has no keystore, so the key needs a passphrase. Cloister asks for it once after each start. A lost passphrase cannot be recovered.',
+    inKeystore:
+      'This computer’s keystore will protect the study office’s key. Before you back up or move the study’s folder, choose Manage study › Key passphrase.',
     set: 'Set passphrase',
     remove: 'Remove passphrase',
     done: 'The key is protected. Replace earlier copies of the study’s folder.',
-    removed: 'The key no longer has a passphrase.',
+    removed: 'The key is no longer protected. A copy of the study’s folder can act as the study office.',
     lockedTitle: 'The study office’s key is locked',
     locked: 'Enter the passphrase to follow and manage the study until you close Cloister.',
   },

@@ -108,6 +108,8 @@ async function createStudy({ page }: RunningApp, server: string): Promise<void> 
   await page.getByLabel('Training hospitals', { exact: true }).fill('ash\nbirch\ncedar');
   await press(page, 'Review terms');
   await expect(page.getByText('The operator can stop the study').first()).toBeVisible();
+  // Only a computer without a keystore asks for a passphrase for the office's key.
+  for (const field of await page.locator('input[type=password]').all()) await field.fill('a long office passphrase');
   await press(page, 'Create study');
   await expect(page.getByText('cloister serve delirium.cloister-server')).toBeVisible();
   await expect(page.getByRole('main')).not.toContainText(/--evidence|Start server/);

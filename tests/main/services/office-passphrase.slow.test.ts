@@ -12,6 +12,16 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const passphrase = 'a long office passphrase';
 
+it('wraps a real study’s key with the passphrase that is given with its form', async () => {
+  const { api, home } = await openApp();
+  const server = `ws://127.0.0.1:${await freePort()}`;
+  const form = studyForm({ hospitals: 'ash\nbirch\ncedar', serving: 'unattested', server });
+  const { id, study } = await api.office.make({ ...form, passphrase });
+  expect(study).toMatchObject({ isSimulated: false, hasPassphrase: true });
+  expect(readFileSync(join(home, 'offices/wards/office-key.pem'), 'utf8')).not.toContain('PRIVATE KEY');
+  expect(await api.office.invite({ id, hospital: 'ash' })).toMatchObject({ fileName: 'ash.cloister-study' });
+});
+
 it('lets a copy of the folder reach the server only with the passphrase', async () => {
   const { api, home } = await openApp();
   const labels = ['chest', 'skin'].map((name) => ({ name, meaning: '' }));

@@ -26,6 +26,10 @@ export const officeFailures = {
     '{{file}} fehlt im Ordner der Studie oder ist beschädigt. Stellen Sie den Ordner aus einer Sicherung wieder her.',
   officeKeyLocked: 'Der Schlüssel der Studienleitung hat eine Passphrase. Geben Sie sie auf der Seite der Studie ein.',
   officePassphraseWrong: 'Die Passphrase für den Schlüssel der Studienleitung ist falsch.',
+  officeKeyNeedsPassphrase:
+    'Dieser Computer hat keinen Schlüsselspeicher, daher braucht der Schlüssel der Studienleitung eine Passphrase.',
+  officeKeyNotInKeystore:
+    'Der Schlüsselspeicher öffnet den Schlüssel der Studienleitung nicht. Entsperren Sie den Schlüsselspeicher. Wurde die Studie auf einem anderen Computer angelegt, geben Sie dem Schlüssel dort eine Passphrase und kopieren Sie den Ordner erneut.',
   minimumOfOne:
     'Eine Mindestzahl von einem Krankenhaus ist nur in simulierten Studien erlaubt. Eine Runde mit einem Krankenhaus würde dessen eigenes Update an alle anderen senden, und aus einem Update lässt sich Text rekonstruieren. Legen Sie eine Studie mit einer Mindestzahl von 2 oder mehr an.',
   likeRunMissing:

@@ -33,6 +33,13 @@ export const officeFailures = {
   officeKeyLocked_terminal:
     'The study office’s key has a passphrase. Save it in a file, and pass --office-passphrase-file FILE.',
   officePassphraseWrong: 'Incorrect passphrase for the study office’s key.',
+  officePassphraseWrong_terminal:
+    'Incorrect passphrase for the study office’s key. Save the right one in a file, and pass --office-passphrase-file FILE.',
+  officeKeyNeedsPassphrase: 'This computer has no keystore, so the study office’s key needs a passphrase.',
+  officeKeyNeedsPassphrase_terminal:
+    'This computer has no keystore, so the study office’s key needs a passphrase. Save one in a file that only you can read, and pass --office-passphrase-file FILE. To leave the key unprotected, pass --plain-office-key.',
+  officeKeyNotInKeystore:
+    'The keystore does not open the study office’s key. Unlock the keystore. If the study was created on another computer, give the key a passphrase there, and copy the folder again.',
   minimumOfOne:
     'A minimum of one hospital is allowed only in simulated studies. A round with one hospital would send that hospital’s own update to all others, and text can be reconstructed from an update. Create a study with a minimum of 2 or more.',
   minimumOfOne_terminal:

@@ -13,6 +13,8 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
     folder: z.string().nullable(),
     storeRoot: z.string(),
     runsRoot: z.string(),
+    /** Protects the office's key. Without one, a real study uses the keystore. */
+    passphrase: z.string().nullable(),
   }),
   /** Runs the study's server until a `stop` request arrives. */
   z.object({ kind: z.literal('serve'), folder: z.string(), storeRoot: z.string() }),
