@@ -67,6 +67,7 @@ export const publicCodes = {
   'passphrase-wrong': 'CL-DAT-112',
   'sample-gone': 'CL-DAT-113',
   'form-incomplete': 'CL-DAT-114',
+  'labels-not-confirmed': 'CL-DAT-120',
   'not-permitted': 'CL-REC-101',
   'record-missing': 'CL-REC-102',
   'record-invalid': 'CL-REC-103',

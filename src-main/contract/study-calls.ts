@@ -10,7 +10,7 @@ import {
   officeActionSchema,
 } from '../../src-enclave/common/schemas/study/office-record.ts';
 import { trainingHoursSchema } from '../../src-enclave/common/schemas/study/training-hours.ts';
-import { membersCodeSchema } from '../../src-enclave/common/schemas/study/members.ts';
+import { membersAnswerSchema } from '../../src-enclave/common/schemas/study/members.ts';
 import { epsilonSchema } from '../../src-enclave/common/schemas/dp/dp-plan.ts';
 import {
   columnChoiceSchema,
@@ -76,8 +76,10 @@ export const studyCalls = {
    * user was shown.
    */
   approveSoftware: invoke(study.extend({ digest: z.string().max(64) }), z.void()),
-  /** Records that the user has compared the members' code with the other hospitals. A study that waits for this continues. */
-  confirmMembers: invoke(study.extend({ code: membersCodeSchema }), z.void()),
+  /** Records that the user has compared the members' code, or trusts the study office instead. A study that waits for this continues. */
+  confirmMembers: invoke(study.extend({ code: membersAnswerSchema }), z.void()),
+  /** Records that the user has checked labels that seem to be swapped, and resumes the study. */
+  confirmLabels: invoke(study, z.void()),
   leave: invoke(study, z.void()),
   /** Removes an invitation that was not accepted, or a study that this hospital has left. */
   remove: invoke(study, z.void()),

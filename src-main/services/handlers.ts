@@ -278,6 +278,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         await enclave.studies.confirmMembers(asked);
         studies.restart(asked.id);
       },
+      confirmLabels: async ({ id }) => {
+        await enclave.studies.confirmLabels({ id });
+        await studies.resume(id);
+      },
       leave: ({ id }) => studies.leave(id),
       remove: ({ id }) => studies.remove(id),
       checkServer: ({ id }) => studies.checkServer(id),

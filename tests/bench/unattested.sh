@@ -32,7 +32,7 @@ on() {
 cloister() { on "$host" node "$root/bin/cloister.js" "$@"; }
 guide() { # COMMAND, further flags
   local line
-  line=$(grep "^cloister $1 " "$root/docs/guides/unattested.md" | sed "s/study.example.org/$server/; s/ash\.cloister/$host.cloister/; s/ --members-code ask//")
+  line=$(grep "^cloister $1 " "$root/docs/guides/unattested.md" | sed "s/study.example.org/$server/; s/ash\.cloister/$host.cloister/")
   eval "$line" '"${@:2}"'
 }
 # Waits for a command to succeed, for at most half an hour.
@@ -107,7 +107,7 @@ run() { # NAME, DELAY_MS, CUT_SECONDS
   await grep -qs Serving "$1/server/serve.log"
   local began=$SECONDS parties=()
   for host in "${hospitals[@]}"; do
-    (cd "$1/$host" && guide join --approve "$hash" --threads 1 --arithmetic float32 --json > join.log 2>&1) &
+    (cd "$1/$host" && guide join --trust-office --approve "$hash" --threads 1 --arithmetic float32 --json > join.log 2>&1) &
     parties+=($!)
   done
   (cd "$1/office" && host=office && guide office > follow.log 2>&1) &

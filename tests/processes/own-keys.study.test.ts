@@ -21,8 +21,8 @@ const studyOf = (flags: string) => ({
 });
 
 /** Opens a study in which birch and cedar have started. `ash` holds changes to that hospital's job. */
-async function withOthers(flags: string, ash: { membersCode?: string } = {}, clock = systemClock) {
-  const study = await openRecordedStudy({ ...studyOf(flags), ash, clock });
+async function withOthers(flags: string, ash: { membersCode?: string | undefined } = {}, clock = systemClock) {
+  const study = await openRecordedStudy({ ...studyOf(flags), ash, clock, isReal: /--unattested|--flower/.test(flags) });
   const others = Promise.allSettled(['birch', 'cedar'].map(study.join));
   onTestFinished(async () => {
     study.stop.abort();
@@ -32,16 +32,16 @@ async function withOthers(flags: string, ash: { membersCode?: string } = {}, clo
   return { ...study, others, sentByAsh };
 }
 
-it('an office posing as the server and the other hospitals gets only a public key from a hospital that compares the code', async () => {
-  const ash = { membersCode: 'ask' };
+it('an office posing as the server and the other hospitals gets only a public key from a hospital by default', async () => {
+  const ash: { membersCode?: string | undefined } = {};
   const study = await withOthers('--unattested --adapter head --feasibility --results pooled', ash);
   // The real hospitals either have no code, or have one over other keys.
-  for (ash.membersCode of ['ask', membersCode('', ['the real keys'])])
+  for (ash.membersCode of [undefined, membersCode('', ['the real keys'])])
     await expect(study.join('ash')).rejects.toMatchObject({ code: 'members-not-confirmed' });
   expect(study.sentByAsh().map((frame) => keyMessageIn(frame)?.kind)).toEqual(['own-key', 'own-key']);
 });
 
-it('a hospital that pins the others’ code finishes, and one that pins none is told whom it trusts', async () => {
+it('a hospital that pins the others’ code finishes, and one that trusts the office is told what that means', async () => {
   const ash = { membersCode: 'ask' };
   const study = await withOthers(`--unattested ${rounds}`, ash);
   const refusal = await study.join('ash').then(() => '', String);
@@ -50,7 +50,27 @@ it('a hospital that pins the others’ code finishes, and one that pins none is 
   expect(events.findLast(({ kind }) => kind === 'members')).toMatchObject({ state: 'confirmed' });
   const [birch] = await study.others;
   const told = birch?.status === 'fulfilled' ? birch.value[1].events.map((event) => describeHospitalEvent(event)) : [];
-  expect(told.join('\n')).toMatch(new RegExp(`warning: .*${ash.membersCode}.*is trusting the study office`));
+  expect(told.join('\n')).toMatch(new RegExp(`${ash.membersCode}.*is trusting the study office`));
+});
+
+it('a hospital that already contributes on trust, as under release 0.5.0, resumes without an answer', async () => {
+  const ash: { membersCode?: string | undefined } = { membersCode: 'trust' };
+  const study = await withOthers(`--unattested ${rounds}`, ash);
+  await study.join('ash');
+  ash.membersCode = undefined;
+  const [, { events }] = await study.join('ash');
+  expect(events.at(-1)).toMatchObject({ kind: 'finished' });
+});
+
+it('a hospital on Flower stops until it has an answer about the code', async () => {
+  const ash: { membersCode?: string | undefined } = { membersCode: undefined };
+  const study = await withOthers('--flower app.fab --secure-aggregation --adapter head', ash);
+  await expect(study.join('ash')).rejects.toThrow(/contributes nothing until/);
+  const afterEnrolment = study.sentByAsh().slice(1);
+  expect(afterEnrolment.map((frame) => keyMessageIn(frame)?.kind)).toEqual(['own-key']);
+  ash.membersCode = 'trust';
+  const [, { events }] = await study.join('ash');
+  expect(events.at(-1)).toMatchObject({ kind: 'finished' });
 });
 
 it.each([

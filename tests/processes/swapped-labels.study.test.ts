@@ -1,4 +1,4 @@
-// In a study with real processes, the checks of a hospital's data warn that hospital and nobody else.
+// In a study with real processes, the checks of a hospital's data warn that hospital and nobody else. Swapped labels pause it.
 
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import { readEntries } from '../../src-enclave/security/ledger/read-chain.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { startServer } from '../support/federation/server-process.ts';
@@ -14,7 +16,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { wordsOf } from '../support/command-words.ts';
 
-it('warns only the hospital whose labels are swapped, or whose test patients are in training', async () => {
+it('pauses the hospital whose labels are swapped until they are confirmed, and warns the one whose test patients are in training', async () => {
   const folder = temporaryFolder();
   const [store, policyFile, state] = [join(folder, 'store'), join(folder, 'policy.json'), join(folder, 'state')];
   const here = async (line: string) => (await cliHere(wordsOf(line), folder, store)).lines.at(-1) ?? '';
@@ -46,13 +48,25 @@ it('warns only the hospital whose labels are swapped, or whose test patients are
     const data = `--data ${name}.csv --text note --label label --person patient --split ${name}.json`;
     commands.push(`join ${name}.cloister-study --approve ${termsHash} ${data} --threads 1 --engine onnx --json`);
   }
-  const ends = await Promise.all(
-    commands.map((line) => promisify(execFile)(process.execPath, [builtProgram('cloister'), ...wordsOf(line)], place)),
-  );
-  expect(
-    ends.map(({ stdout }) => stdout.match(/(?<="kind":"warning","code":")(labels-swapped|test-people-known)/g)),
-  ).toEqual([['test-people-known'], ['labels-swapped', 'labels-swapped']]);
+  const run = (line: string) =>
+    promisify(execFile)(process.execPath, [builtProgram('cloister'), ...wordsOf(line)], place);
+  const [ash = '', elm = ''] = commands;
+  const pauseAndConfirm = async () => {
+    const paused = { code: 4, stdout: expect.stringMatching(/labels-not-confirmed.*--confirm-labels/) as unknown };
+    const first: unknown = await run(elm).catch((error: unknown) => error);
+    expect(first).toMatchObject(paused);
+    expect(first).not.toMatchObject({ stdout: expect.stringContaining('"published"') as unknown });
+    await expect(run(elm)).rejects.toMatchObject(paused);
+    return await run(`${elm} --confirm-labels`);
+  };
+  const ends = await Promise.all([run(ash), pauseAndConfirm()]);
+  expect(ends.map(({ stdout }) => new Set(stdout.match(/(?<="code":")(labels-swapped|test-people-known)/g)))).toEqual([
+    new Set(['test-people-known']),
+    new Set(['labels-swapped']),
+  ]);
   expect(ends.map(({ stdout }) => stdout.includes('"leakage":{"rows":20,"samePatient":20,'))).toEqual([true, false]);
   expect(ends[1]?.stdout).toMatch(/labels in the training set: no, yes.*"published".*labels in the test set/s);
   expect(readFileSync(join(state, 'status.json'), 'utf8')).not.toContain('swapped');
+  const entries = await readEntries(dataFolders(store).ledger, { limit: 1000 });
+  expect(entries.filter(({ event }) => event.action === 'labels.confirmed')).toHaveLength(1);
 });

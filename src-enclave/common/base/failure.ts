@@ -70,6 +70,7 @@ export const failureCodes = [
   'server-unreachable',
   'software-not-approved',
   'members-not-confirmed',
+  'labels-not-confirmed',
   'state-newer',
   'study-invalid',
   'study-too-small',

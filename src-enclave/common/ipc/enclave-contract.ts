@@ -67,7 +67,7 @@ import {
   studyRecordSchema,
 } from '../schemas/study/study-record.ts';
 import { trainingHoursSchema } from '../schemas/study/training-hours.ts';
-import { membersCodeSchema } from '../schemas/study/members.ts';
+import { membersAnswerSchema } from '../schemas/study/members.ts';
 import {
   pageRequestSchema,
   reportRequestSchema,
@@ -166,7 +166,8 @@ export const enclaveContract = {
     ),
     /** Approves the software that the user was shown, identified by its `digest`. */
     approveSoftware: invoke(study.extend({ digest: z.string() }), z.void()),
-    confirmMembers: invoke(study.extend({ code: membersCodeSchema }), z.void()),
+    confirmMembers: invoke(study.extend({ code: membersAnswerSchema }), z.void()),
+    confirmLabels: invoke(study, z.void()),
     setHours: invoke(study.extend({ hours: trainingHoursSchema.nullable() }), studyRecordSchema),
     setPadBook: invoke(z.object({ id: studyIdSchema, padBook: z.string() }), studyRecordSchema),
     setPaused: invoke(z.object({ id: studyIdSchema, isPaused: z.boolean() }), studyRecordSchema),

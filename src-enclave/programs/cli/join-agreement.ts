@@ -4,7 +4,6 @@ import { basename, resolve } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
 import { isNetworkAccelerator } from '../../common/base/accelerator-address.ts';
 import type { Agreement } from '../../workflows/runs/study-folder.ts';
-import { membersCodeInApp } from '../../workflows/runs/study-job.ts';
 import { choicesOfHospital } from '../../common/options/combinations/choices.ts';
 import { expectCombination, reasonText } from '../../common/options/combinations/refusals.ts';
 import { flagOf } from '../../common/options/option.ts';
@@ -59,6 +58,7 @@ async function changeable({ checked, terms, link, stored, folder }: JoinedStudy,
     hours: stored?.hours,
     ...hoursFlag(given, terms),
     ...membersCodeFlag(given, checked.invitation),
+    confirmsLabels: given['confirmLabels'] === true ? true : stored?.confirmsLabels,
     pad: stored?.pad && stored.pad.folder === pad?.folder ? stored.pad : pad,
     isPaused: true,
     command: { server: link.server, reattestEveryMs: link.reattestEveryMs },
@@ -67,7 +67,7 @@ async function changeable({ checked, terms, link, stored, folder }: JoinedStudy,
 
 /** @throws Failure not-approved, option-invalid. */
 export async function resumedAgreement(joined: JoinedStudy, given: GivenFlags): Promise<Agreement> {
-  const { stored, folder, checked, terms } = joined;
+  const { stored, folder, checked } = joined;
   if (stored === null || (await folder.invitation()).officeKey !== checked.officeKey)
     throw new Failure(
       'not-approved',
@@ -84,7 +84,6 @@ export async function resumedAgreement(joined: JoinedStudy, given: GivenFlags): 
   const threads = wholeNumber(given, 'threads', 1024) ?? stored.command?.threads;
   return {
     ...stored,
-    ...(stored.command === undefined && { membersCode: membersCodeInApp(stored, terms) }),
     ...changed,
     command: { ...stored.command, ...changed.command, threads },
   };

@@ -29,6 +29,7 @@ import { hospitalEvidence } from './evidence-flags.ts';
 import { sentInStudy, takePart } from './run-hospital-process.ts';
 import { optionalText } from './read-flags.ts';
 import { agreementOfFlags, agreementText, resumedAgreement, shieldingOf } from './join-agreement.ts';
+import { logAnswers } from './join-answers.ts';
 import { describeHours } from './join-hours.ts';
 import { joinedStudy } from './joined-study.ts';
 import { confineJoin } from './join-confinement.ts';
@@ -240,6 +241,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     return;
   }
   await logAgreement(link.folder, checked, dataset, asked);
+  await logAnswers(agreement, joined, context);
   if (job.hours) {
     const message = describeHours(job.hours, checked.invitation);
     tell({ kind: 'status', message }, message);

@@ -1,4 +1,4 @@
-// Reads `cloister join --members-code`, and says whose keys a hospital relies on.
+// Reads `cloister join --members-code` and `--trust-office`, and says whose keys a hospital relies on.
 
 import { Failure } from '../../common/base/failure.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
@@ -19,8 +19,11 @@ export function membersCodeFlag(
   { terms, hospital, validates }: InvitationBody,
 ): Pick<HospitalJob, 'membersCode'> {
   const text = optionalText(given, 'membersCode');
-  if (text === null) return {};
-  if (keyGroupOf(terms, hospital, validates) === null)
+  const isTrusting = given['trustOffice'] === true;
+  const hasCode = keyGroupOf(terms, hospital, validates) !== null;
+  if (text === null) return isTrusting && hasCode ? { membersCode: 'trust' } : {};
+  if (isTrusting) throw new Failure('option-invalid', '--members-code cannot be combined with --trust-office.');
+  if (!hasCode)
     throw new Failure(
       'option-invalid',
       `This hospital has no members’ code, because ${terms.ownKeys ? 'it takes part in no secure sum' : 'the study office issues the keys under these terms'}. Remove --members-code.`,
@@ -42,6 +45,5 @@ export function describeMembers(view: MembersView): string {
   const text = membersSentences(view, {})
     .map((says) => `${renderMessage(says)}.`)
     .join(' ');
-  const line = `The members’ code is ${view.code}. ${text}`;
-  return view.state === 'unconfirmed' ? `warning: ${line} Then pass the code to --members-code.` : line;
+  return `The members’ code is ${view.code}. ${text}`;
 }

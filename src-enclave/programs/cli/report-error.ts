@@ -41,6 +41,7 @@ const refusals: ReadonlySet<Failure['code']> = new Set([
   'not-confined',
   'attestation-required',
   'members-not-confirmed',
+  'labels-not-confirmed',
 ]);
 
 function exitCodeOf(error: unknown): ExitCode {

@@ -86,8 +86,13 @@ export const joinFlags: readonly FlagGroup[] = [
     [
       '--members-code <code|ask>',
       'accept only the hospitals’ keys that have this code; ask shows the code and stops',
-      'trust the study office',
+      'ask, in a real study',
     ],
+    [
+      '--trust-office',
+      'contribute without comparing the members’ code, although the study office could then read the contribution',
+    ],
+    ['--confirm-labels', 'state that this hospital’s labels are right, and continue although they seem to be swapped'],
     officeKeyFlag,
     [
       '--show-own',

@@ -76,6 +76,11 @@ export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActi
         studies.approveSoftware,
         async ({ id, digest }) => await note('software.approved', 'study', id, { hashes: { software: digest } }),
       ),
+      confirmMembers: withLogging(
+        studies.confirmMembers,
+        async ({ id, code }) => await note(code === 'trust' ? 'office.trusted' : 'members.confirmed', 'study', id),
+      ),
+      confirmLabels: withLogging(studies.confirmLabels, async ({ id }) => await note('labels.confirmed', 'study', id)),
       setPaused: withLogging(
         studies.setPaused,
         async ({ id, isPaused }) => await note(isPaused ? 'study.paused' : 'study.resumed', 'study', id),

@@ -46,6 +46,8 @@ export type GateOptions = Discloser & {
   /** A fingerprint of the hospital's rows. A request counts again if they have changed. */
   readonly rowsSha256: string;
   readonly journal: ResponseJournal;
+  /** Throws while the hospital's user has to confirm its labels. */
+  readonly expectLabelsConfirmed?: () => void;
   /** Resolves once the entries are on disk. */
   readonly log: (disclosures: readonly LoggedDisclosure[]) => Promise<void>;
 };
@@ -154,7 +156,8 @@ export class DisclosureGate {
 
   /**
    * Runs the checks without sending anything, so that work is not started if its result could not be sent.
-   * @throws Failure contribution-refused if the terms do not declare the disclosure; not-permitted, people-withdrawn.
+   * @throws Failure contribution-refused if the terms do not declare the disclosure; not-permitted, people-withdrawn,
+   * labels-not-confirmed.
    */
   async expectAllowed(content: Content): Promise<void> {
     await this.#inTurn(async () => await this.#expectPermitted([content]));
@@ -221,6 +224,7 @@ export class DisclosureGate {
   async #expectPermitted(contents: readonly Content[]): Promise<void> {
     const { rows } = this.#options;
     const needs = new Set(contents.map((content) => this.#declared(content).needs));
+    if (needs.has('permission') || needs.has('charge')) this.#options.expectLabelsConfirmed?.();
     if (typeof rows === 'string') return;
     const { planned } = rows;
     if (needs.has('permission')) await rows.expectPermitted(null);

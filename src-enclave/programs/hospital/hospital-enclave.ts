@@ -40,6 +40,7 @@ import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
 import { takeBack, takeSplitPart, withDeltas, type SplitEvent } from './split-part.ts';
+import { SwapPause } from './swap-warning.ts';
 import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundParts } from '../../federation/local/trainer.ts';
@@ -85,6 +86,7 @@ class HospitalRun {
   readonly #status: HospitalStatusFile;
   readonly #result: HospitalResult;
   readonly #gate: DisclosureGate;
+  readonly #swapPause: SwapPause;
   readonly #counts: HospitalCounts;
   readonly #fallback = new FallbackWatch();
   readonly #exchangeKeys: ReturnType<typeof keyExchanger>;
@@ -103,7 +105,8 @@ class HospitalRun {
     this.#model = model;
     this.#status = new HospitalStatusFile(folder.path, invitation);
     this.#result = new HospitalResult(opened, { ...surroundings, emit: this.#show });
-    this.#gate = gateOf(opened, surroundings);
+    this.#swapPause = new SwapPause(job);
+    this.#gate = gateOf(opened, surroundings, this.#swapPause);
     this.#counts = new HospitalCounts(opened, this.#gate);
     this.#exchangeKeys = keyExchanger({ ...opened, show: (view) => this.#emit({ kind: 'members', ...view }) });
   }
@@ -114,8 +117,10 @@ class HospitalRun {
     for (const { event, atMs } of await this.#folder.earlierEvents()) {
       if (event.kind === 'published') this.#lastPublished = Math.max(this.#lastPublished, event.round);
       this.#counts.hear(event);
+      this.#swapPause.hear(event);
       this.#surroundings.emit(event, atMs);
     }
+    this.#swapPause.expectConfirmed();
     if (this.#job.evaluatesShared)
       for (const event of [...describeRows(this.#opened), ...this.#counts.warnings()]) await this.#emit(event);
     for await (const event of checkPadSupply(this.#opened, this.#surroundings.signal)) await this.#emit(event);
@@ -395,6 +400,7 @@ class HospitalRun {
     const atMs = Date.now();
     await this.#folder.append(event, atMs);
     this.#counts.hear(event);
+    this.#swapPause.hear(event);
     this.#show(event, atMs);
     if (event.kind === 'evaluation') for (const warning of this.#result.takeWarnings()) await this.#emit(warning);
     const fallback = this.#fallback.check({ name: this.#model.engineName() }, this.#job.engine);

@@ -3,8 +3,13 @@
 import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
 import { effectivePrivacy, plannedPrivacySpend } from './hospital-site.ts';
 import type { Opened, ParentServices } from './open-study-resources.ts';
+import type { SwapPause } from './swap-warning.ts';
 
-export function gateOf(opened: Opened, { data, log }: ParentServices & Pick<GateOptions, 'log'>): DisclosureGate {
+export function gateOf(
+  opened: Opened,
+  { data, log }: ParentServices & Pick<GateOptions, 'log'>,
+  pause: SwapPause,
+): DisclosureGate {
   const { invitation, job, folder, model } = opened;
   return new DisclosureGate({
     terms: invitation.terms,
@@ -21,6 +26,7 @@ export function gateOf(opened: Opened, { data, log }: ParentServices & Pick<Gate
           },
     rowsSha256: model.inputsSha256,
     journal: folder.responses,
+    expectLabelsConfirmed: pause.expectConfirmed,
     log,
   });
 }

@@ -12,14 +12,16 @@ import { tooFewRemain } from '../../federation/participants/participant-notices.
 import { allowsMembers } from '../../common/schemas/study/contributors.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { membersCode } from '../../common/schemas/study/key-code.ts';
-import { keyGroupOf, type KeyGroup, type MembersView } from '../../common/schemas/study/members.ts';
+import { keyGroupOf, membersCodeSchema, type KeyGroup, type MembersView } from '../../common/schemas/study/members.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { progressOf } from '../../common/schemas/study/study-progress.ts';
 import { lacksEvidence } from '../../common/schemas/study/unattested.ts';
 import { decodeFrame, encodeFrame } from '../../common/wire/federation-messages.ts';
 import { keyMessageIn, type KeyMessage, type MemberKey } from '../../common/wire/key-messages.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
 import { FrameError } from '../../common/wire/tensor-frame.ts';
 import { OwnKeys } from '../../security/secagg/own-keys.ts';
+import { eventsOfFolder } from '../../security/storage/study-events.ts';
 import { readMemberList, writeMemberList, type MemberList } from './member-list.ts';
 
 export type Credentials = { readonly membership?: Membership | undefined; readonly peersSecret?: string | undefined };
@@ -55,6 +57,18 @@ export function keyExchanger(options: ExchangeOptions) {
     const list = await readMemberList(options.folder.path);
     return await new KeyExchange({ ...options, show }, group, transport, list).run(signal);
   };
+}
+
+/**
+ * Returns what a hospital does if its job has no answer about the members' code. In a real study it asks for one, unless it already
+ * contributes on trust: because its user chose that at an earlier start, or because it began with release 0.5.0 or earlier.
+ */
+export async function defaultMembersCode(
+  { isSimulated }: InvitationBody['terms'],
+  folder: string,
+): Promise<HospitalJob['membersCode']> {
+  const { members } = progressOf(await eventsOfFolder(folder));
+  return isSimulated || members?.state === 'unconfirmed' ? 'trust' : 'ask';
 }
 
 /** Checks a frame that arrives before the hospital has joined. Anything but the study's cancellation is sent again after it has. */
@@ -166,10 +180,11 @@ class KeyExchange {
     const byHospital = groupBy(keys, ({ hospital }) => hospital);
     if (byHospital.size < this.#group.fewest) return false;
     const code = membersCode(this.#termsHash, keys.map(idOf));
-    const pinned = job.membersCode === 'ask' ? confirmed : (job.membersCode ?? confirmed);
+    const pinned = membersCodeSchema.safeParse(job.membersCode).data ?? confirmed;
     // An attested server admits a second key only after the office has freed the hospital's place. Any other server may have made it up.
     const isSuspect = keys.length > byHospital.size && lacksEvidence(invitation.terms);
-    const mustConfirm = pinned !== null || job.membersCode === 'ask' || isSuspect;
+    const canTrust = pinned === null && !isSuspect;
+    const mustConfirm = !canTrust || job.membersCode === 'ask';
     const state = pinned === code ? 'confirmed' : mustConfirm ? 'asked' : 'unconfirmed';
     if (state === 'confirmed' && confirmed !== code) await this.#keep({ confirmed: code });
     const members = [...byHospital].map(([hospital, own]) => ({ hospital, keys: own.length }));
@@ -178,8 +193,10 @@ class KeyExchange {
       members: members.toSorted((left, right) => (left.hospital < right.hospital ? -1 : 1)),
       awaited: this.#group.named.filter((hospital) => !byHospital.has(hospital)),
       state,
+      ...(state === 'asked' && canTrust && { canTrust }),
     });
     if (state === 'asked' && job.waitsForCode) return false;
+    if (state === 'asked' && canTrust) throw failureFor('members-not-confirmed', 'membersCodeOrTrust', { code });
     if (state === 'asked')
       throw failureFor('members-not-confirmed', 'membersCodeNeeded', {
         problem: phrase(pinned === null ? 'membersCodeUnconfirmed' : 'membersCodeDiffers'),

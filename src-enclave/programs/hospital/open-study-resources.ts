@@ -17,6 +17,7 @@ import { areVoided, hiddenStatesFolder, removeParts } from '../../security/stora
 import type { DataQuestions } from './data-questions.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { openHospitalModel, type HospitalModel } from './hospital-model.ts';
+import { defaultMembersCode } from './key-exchange.ts';
 import { keepJoined } from '../../workflows/runs/study-job.ts';
 import { KeptRows } from './persistent-split.ts';
 import { ownPrivacyIn } from './hospital-privacy-setting.ts';
@@ -150,11 +151,12 @@ export async function whileOpen<Result>(
     );
     try {
       await keepJoined(job, { trainRows: model.train.length, testRows: model.test.length, ...privacy });
+      const membersCode = job.membersCode ?? (await defaultMembersCode(terms, folder.path));
       return await work({
         invitation,
         folder,
         model,
-        job: { ...job, data: own, ...computing, ...(privacy && { privacy }) },
+        job: { ...job, data: own, ...computing, membersCode, ...(privacy && { privacy }) },
       });
     } finally {
       await model.close();

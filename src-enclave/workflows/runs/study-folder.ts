@@ -51,8 +51,9 @@ export const agreementSchema = z.strictObject({
   epsilon: epsilonSchema.optional(),
   delta: z.number().optional(),
   showsOwn: z.literal(true).optional(),
-  /** The members' code that the user last confirmed. */
+  /** The members' code that the user last confirmed, or the choice to trust the study office. */
   membersCode: job.membersCode,
+  confirmsLabels: job.confirmsLabels,
   /** True if the app does not run the study until the user resumes it. `cloister join` sets this, so the app never takes a study from it. */
   isPaused: z.boolean(),
   hours: job.hours,

@@ -14,7 +14,6 @@ import {
   type StudyStart,
 } from '../../common/schemas/study/hospital-job.ts';
 import type { StudyRecipe, StudyTerms } from '../../common/schemas/study/study.ts';
-import { lacksEvidence } from '../../common/schemas/study/unattested.ts';
 import { agreementSchema, StudyFolder, type Agreement } from './study-folder.ts';
 import { threadChoice } from '../../common/options/threads.ts';
 
@@ -58,10 +57,6 @@ export const routeOf = (agreement: Agreement | null) => ({
   reattestEveryMs: agreement?.command?.reattestEveryMs ?? defaultReattestMs,
 });
 
-/** The app makes a hospital compare the members' code if the server is not attested. */
-export const membersCodeInApp = ({ membersCode }: Agreement, terms: StudyTerms): HospitalJob['membersCode'] =>
-  membersCode ?? (lacksEvidence(terms) ? 'ask' : undefined);
-
 type Place = Pick<HospitalJob, 'invitation' | 'officeKey' | 'folder' | 'storeRoot' | 'threads'>;
 
 /** @param isShielded True if this process gets accelerators. */
@@ -71,7 +66,7 @@ export function jobOfAgreement(
   place: Place,
   isShielded: boolean,
 ): HospitalJob {
-  const { termsHash, weights = 'stored', showsOwn, membersCode, hours, command } = agreement;
+  const { termsHash, weights = 'stored', showsOwn, membersCode, confirmsLabels, hours, command } = agreement;
   return {
     ...place,
     ...routeOf(agreement),
@@ -84,6 +79,7 @@ export function jobOfAgreement(
     weights: isShielded && command?.shielding === undefined ? 'int8' : weights,
     showsOwn,
     membersCode,
+    confirmsLabels,
     hours,
     data: localData(recipe, agreement),
     hasTurns: false,
@@ -116,7 +112,6 @@ export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | Leavi
     // The installed app lacks some of the engines that `--engine` can name.
     engine: undefined,
     accelerators,
-    membersCode: membersCodeInApp(agreement, invitation.terms),
     waitsForCode: true,
     isComparing: compares,
   };

@@ -37,14 +37,19 @@ export function MembersCard({ study }: { readonly study: StudyView }): ReactElem
         </ul>
         {members.state === 'confirmed' || state !== 'running' ? null : (
           // A new code must be compared again, so it resets the form.
-          <Confirmation id={id} code={members.code} key={members.code} />
+          <Confirmation id={id} members={members} key={members.code} />
         )}
       </div>
     </Card>
   );
 }
 
-function Confirmation({ id, code }: { readonly id: string; readonly code: string }): ReactElement {
+function Confirmation(props: {
+  readonly id: string;
+  readonly members: NonNullable<StudyView['progress']['members']>;
+}): ReactElement {
+  const { id, members } = props;
+  const answer = (code: string): void => void attempt(api.studies.confirmMembers({ id, code }));
   const { t } = useTexts();
   const [isCompared, setCompared] = useState(false);
   return (
@@ -52,15 +57,21 @@ function Confirmation({ id, code }: { readonly id: string; readonly code: string
       <Checkbox isSelected={isCompared} onChange={setCompared} help={t('studies.members.differs')}>
         {t('studies.members.compared')}
       </Checkbox>
-      <div className="row">
+      <div className="row wrap">
         <Button
           variant="primary"
           blockedReason={isCompared ? undefined : t('studies.members.compareFirst')}
-          onPress={() => void attempt(api.studies.confirmMembers({ id, code }))}
+          onPress={() => answer(members.code)}
         >
           {t('studies.members.confirm')}
         </Button>
+        {members.canTrust && (
+          <Button variant="quiet" onPress={() => answer('trust')}>
+            {t('studies.members.trust')}
+          </Button>
+        )}
       </div>
+      {members.canTrust && <p className="t2 sm">{t('studies.members.trustRisk')}</p>}
     </>
   );
 }

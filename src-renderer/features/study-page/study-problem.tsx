@@ -10,6 +10,7 @@ import { usePermissionMessages } from '../data/permission-verdict.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { OtherSoftware } from '../studies/other-software.tsx';
 import { resumeStudy, resumeWithoutWithdrawn } from '../studies/study-commands.ts';
+import { SwappedLabels } from '../studies/swapped-labels.tsx';
 import { ServerRefused } from '../trust/server-refused.tsx';
 
 export function StudyProblem({ study }: { readonly study: StudyView }): ReactElement | null {
@@ -20,6 +21,7 @@ export function StudyProblem({ study }: { readonly study: StudyView }): ReactEle
   if (failure === null) return null;
   if (failure.code === 'not-permitted') return <NotPermitted study={study} failure={failure} facts={facts} />;
   if (failure.code === 'software-not-approved') return <OtherSoftware study={study} failure={failure} facts={facts} />;
+  if (failure.code === 'labels-not-confirmed') return <SwappedLabels study={study} failure={failure} facts={facts} />;
   if (failure.code === 'people-withdrawn')
     return (
       <FailurePanel

@@ -260,6 +260,10 @@ export const errors: Texts<typeof english> = {
     title: 'Der Mitgliedercode ist nicht bestätigt.',
     todo: 'Vergleichen Sie den Code mit jedem der anderen Krankenhäuser, und bestätigen Sie ihn dann.',
   },
+  'labels-not-confirmed': {
+    title: 'Dieses Krankenhaus hat angehalten, weil seine Labels vertauscht zu sein scheinen.',
+    todo: 'Vertauschte Labels verschlechtern das gemeinsame Modell. Dieses Krankenhaus trägt daher nichts mehr bei, bis Sie die Labels geprüft haben.',
+  },
   'not-confined': {
     title:
       'Dieser Computer darf nur in einem abgeschotteten Prozess (Sandbox) trainieren, aber die Abschottung ist fehlgeschlagen.',

@@ -11,4 +11,7 @@ export const members: Texts<typeof english> = {
     'Bestätigen Sie nicht, wenn ein Code abweicht. Informieren Sie die anderen Krankenhäuser und Ihre Datenschutzbeauftragten.',
   compareFirst: 'Vergleichen Sie zuerst den Code.',
   confirm: 'Code bestätigen',
+  trust: 'Stattdessen der Studienleitung vertrauen',
+  trustRisk:
+    'Ohne den Vergleich könnte sich die Studienleitung als die anderen Krankenhäuser ausgeben und den Beitrag dieses Krankenhauses lesen.',
 };

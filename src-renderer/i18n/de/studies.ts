@@ -3,6 +3,7 @@
 import type { studies as english } from '../en/studies.ts';
 import type { Texts } from '../texts.ts';
 import { members } from './members.ts';
+import { swapped } from './swapped.ts';
 import { unattested } from './unattested.ts';
 
 export const studies: Texts<typeof english> = {
@@ -49,6 +50,7 @@ export const studies: Texts<typeof english> = {
   },
   ...unattested,
   members,
+  swapped,
   actions: {
     trust: 'Attestierung des Servers anzeigen',
     ask: 'Modell fragen',

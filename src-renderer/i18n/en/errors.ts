@@ -260,6 +260,10 @@ export const errors = defineTexts({
     title: 'The members’ code is not confirmed.',
     todo: 'Compare the code with each of the other hospitals, and then confirm it.',
   },
+  'labels-not-confirmed': {
+    title: 'This hospital has paused, because its labels seem to be swapped.',
+    todo: 'Swapped labels spoil the shared model, so this hospital contributes nothing more until you have checked them.',
+  },
   'not-confined': {
     title: 'This computer requires training to run in a confined (sandboxed) process, but confinement failed.',
     todo: 'Run the check-up under Trust and send the result to your help desk.',

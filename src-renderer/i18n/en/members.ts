@@ -9,4 +9,7 @@ export const members = defineTexts({
   differs: 'If a code differs, do not confirm. Tell the other hospitals and your data protection officer.',
   compareFirst: 'Compare the code first.',
   confirm: 'Confirm code',
+  trust: 'Trust the study office instead',
+  trustRisk:
+    'Without the comparison, the study office could pose as the other hospitals and read this hospital’s contribution.',
 });

@@ -2,6 +2,7 @@
 
 import { defineTexts } from '../texts.ts';
 import { members } from './members.ts';
+import { swapped } from './swapped.ts';
 import { unattested } from './unattested.ts';
 
 export const studies = defineTexts({
@@ -42,6 +43,7 @@ export const studies = defineTexts({
   },
   ...unattested,
   members,
+  swapped,
   actions: {
     trust: 'View server attestation',
     ask: 'Ask the model',

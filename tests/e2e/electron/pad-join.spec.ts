@@ -99,7 +99,7 @@ test('a hospital joins an unattested study with pads in at most 13 clicks, inclu
       async (name) =>
         await cloister(
           name,
-          `join drive/delirium-for-${name} --approve ${termsHash} --dataset delirium --sign Steward --threads 1`,
+          `join drive/delirium-for-${name} --approve ${termsHash} --dataset delirium --sign Steward --trust-office --threads 1`,
         ),
     ),
   ]);

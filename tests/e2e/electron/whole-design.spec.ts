@@ -177,8 +177,13 @@ async function train({ page }: RunningApp, study: Study): Promise<void> {
   const { adapter, drive, termsHash } = study;
   const joined = partners.map(async (name) => {
     const invitation = join(drive, `diagnosis-for-${name}`);
-    await cloister(name, `join ${invitation} --approve ${termsHash} --dataset letters --sign Steward --threads 1`);
+    await cloister(
+      name,
+      `join ${invitation} --approve ${termsHash} --dataset letters --sign Steward --trust-office --threads 1`,
+    );
   });
+  await page.getByText('Each of the other hospitals has read me this same code.').click({ timeout: 300_000 });
+  await page.getByRole('button', { name: 'Confirm code' }).click();
   const lane = page.getByRole('list', { name: 'Connections' });
   await expect(lane).toContainText('Permission given');
   await expect(lane).toContainText('Consent: 78 of 80 patients');
@@ -241,7 +246,7 @@ test('the packaged app trains under one-time pads with the attested image, and r
     attach(lora);
     await whileServing(machine, at('altered.img'), hiddenPort, async () => {
       const messages = await countMessages(port, hiddenPort, async () => {
-        // An unattested server adds two clicks for the members' code.
+        // The members' code adds two clicks later.
         expect(await importAndJoin(app, lora)).toBeLessThanOrEqual(10);
         await see(page, 'The refused server received only a handshake.');
       });

@@ -225,6 +225,8 @@ it('the code is the same in every release, and the flag takes it with any spacin
   const invitation = invitationFor('ash', { terms: openStudy().terms });
   for (const gap of ['', '-', ' '])
     expect(membersCodeFlag({ membersCode: code.replaceAll(' ', gap) }, invitation)).toEqual({ membersCode: code });
+  expect(membersCodeFlag({ trustOffice: true }, invitation)).toEqual({ membersCode: 'trust' });
+  expect(() => membersCodeFlag({ membersCode: code, trustOffice: true }, invitation)).toThrow(/cannot be combined/);
   expect(() => membersCodeFlag({ membersCode: code.slice(6) }, invitation)).toThrow(/60 digits/);
   expect(() => membersCodeFlag({ membersCode: code }, invitationFor('ash'))).toThrow(/office issues the keys/);
 });

@@ -100,6 +100,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       goOnWithout: nothing,
       approveSoftware: nothing,
       confirmMembers: nothing,
+      confirmLabels: nothing,
       leave: nothing,
       remove: nothing,
       checkServer: nothing,

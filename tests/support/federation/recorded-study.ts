@@ -248,6 +248,7 @@ export async function serveRecordedStudy(folder: string, jobOf: (hospital: strin
       reattestEveryMs: 3_600_000,
       ownRows: 0,
       evaluatesShared: true,
+      membersCode: 'trust',
       ...jobOf(hospital),
     });
     const unregistered = async () => await Promise.reject(new TypeError('there is no registered dataset'));

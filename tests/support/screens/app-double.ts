@@ -317,6 +317,7 @@ export function appDouble(state: AppState): AppDouble & {
       goOnWithout: () => {},
       approveSoftware: () => {},
       confirmMembers: () => {},
+      confirmLabels: () => {},
       leave: () => {},
       remove: ({ id }) => {
         state.studies = state.studies.filter((view) => view.id !== id);

@@ -8,6 +8,7 @@ export const controls = {
   checkup: '„Prüfung“',
   confirmCode: '„Code bestätigen“',
   confirmDoubts: '„Ich habe das geprüft, und es ist richtig.“',
+  confirmLabels: '„Labels bestätigen“',
   cut: '„Von den Krankenhäusern berechnete Schichten“',
   descriptions: '„Beschreibungen der Labels“',
   folds: '„Mit allen Zeilen testen (Kreuzvalidierung)“',

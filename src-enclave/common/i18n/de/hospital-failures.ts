@@ -70,6 +70,10 @@ export const hospitalFailures = {
   ownPrivacyWithLabelCounts:
     'In dieser Studie melden die Krankenhäuser, wie viele Zeilen jedes Label haben, und Differential Privacy schützt diese Zahlen nicht. Bitten Sie die Studienleitung um eine Studie ohne diese Zahlen, oder schalten Sie $t(controls.ownPrivacy) aus.',
   memberKeysChanged: 'Die Schlüssel der Mitglieder haben sich geändert, daher verbindet sich dieses Krankenhaus neu.',
+  labelsSeemSwapped:
+    'Dieses Krankenhaus hat angehalten, weil seine Labels vertauscht zu sein scheinen. Prüfen Sie die Labels, korrigieren Sie sie bei einem Fehler, und wählen Sie dann $t(controls.confirmLabels).',
+  membersCodeOrTrust:
+    'Dieses Krankenhaus trägt nichts bei, bis der Mitgliedercode bestätigt ist. Wenn Ihnen jedes andere Krankenhaus den Code {{code}} vorliest, wählen Sie $t(controls.confirmCode).',
   membersCodeNeeded:
     '{{problem}}, daher hat dieses Krankenhaus angehalten. Wenn Ihnen jedes andere Krankenhaus den Code {{code}} vorliest, wählen Sie $t(controls.confirmCode).',
   membersCodeUnconfirmed: 'Der Mitgliedercode ist nicht bestätigt',

@@ -9,6 +9,7 @@ export const controls = {
   checkup: '“Check-up”',
   confirmCode: '“Confirm code”',
   confirmDoubts: '“I have checked this, and it is correct.”',
+  confirmLabels: '“Confirm labels”',
   cut: '“Layers computed by the hospitals”',
   descriptions: '“Descriptions of the labels”',
   descriptions_terminal: '--meanings',

@@ -84,6 +84,14 @@ export const hospitalFailures = {
   ownPrivacyWithLabelCounts_terminal:
     'In this study, hospitals report how many rows have each label, and differential privacy does not cover these counts. Ask the study office for a study without --aggregate adjusted, or remove --epsilon.',
   memberKeysChanged: 'The members’ keys have changed, so this hospital reconnects.',
+  labelsSeemSwapped:
+    'This hospital has paused, because its labels seem to be swapped. Check them, correct them if they are wrong, and then choose $t(controls.confirmLabels).',
+  labelsSeemSwapped_terminal:
+    'This hospital has paused, because its labels seem to be swapped. Check them, and run the command again with --confirm-labels. If they are wrong, first correct the data or pass --map, and tell the study office.',
+  membersCodeOrTrust:
+    'This hospital contributes nothing until the members’ code is confirmed. If every other hospital reads you the code {{code}}, choose $t(controls.confirmCode).',
+  membersCodeOrTrust_terminal:
+    'This hospital contributes nothing until the members’ code is confirmed. If every other hospital reads you the same code, run the command again with --members-code "{{code}}". To trust the study office instead, pass --trust-office.',
   membersCodeNeeded:
     '{{problem}}, so this hospital has stopped. If every other hospital reads you the code {{code}}, choose $t(controls.confirmCode).',
   membersCodeNeeded_terminal:

@@ -7,7 +7,7 @@ import { datasetNameSchema } from '../datasets/dataset.ts';
 import { maskStyleSchema } from '../datasets/masking.ts';
 import { sampleNames } from '../datasets/samples.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
-import { membersCodeSchema } from './members.ts';
+import { membersAnswerSchema } from './members.ts';
 import { officeTaskSchema } from './office.ts';
 import { arithmeticSchema, preciseArithmeticSchema, taskSchema } from '../results/run-events.ts';
 import { weightsSchema } from '../../options/run-options.ts';
@@ -143,10 +143,12 @@ export const hospitalJobSchema = z.strictObject({
   privacy: wantedPrivacySchema.optional(),
   /** True if the study office may receive this hospital's individual results, provided that the terms allow it too. */
   showsOwn: z.literal(true).optional(),
-  /** The members' code that the user has compared with the other hospitals. `ask` requires a comparison without naming a code. */
-  membersCode: membersCodeSchema.or(z.literal('ask')).optional(),
+  /** The user's answer about the members' code. `ask` requires a comparison without naming a code, and is the default in a real study. */
+  membersCode: membersAnswerSchema.or(z.literal('ask')).optional(),
   /** True if the process stays connected while the code needs confirmation, so that the app shows the current one. Otherwise it fails. */
   waitsForCode: z.literal(true).optional(),
+  /** True if the user has checked the labels, so that the hospital does not pause when they seem to be swapped. */
+  confirmsLabels: z.literal(true).optional(),
   /** If absent, the hospital trains at any time. */
   hours: trainingHoursSchema.optional(),
   /** The text of `agreement.json`, if the process is to store it with the invitation once it has read the rows. */

@@ -28,6 +28,9 @@ export function issuedKeysCaution(terms: StudyTerms, reader: Parameters<typeof s
 
 export const membersCodeSchema = z.string().regex(/^\d{5}(?: \d{5}){11}$/);
 
+/** The user's answer: the code that was compared with the other hospitals, or `trust` to rely on the study office instead. */
+export const membersAnswerSchema = membersCodeSchema.or(z.literal('trust'));
+
 export const membersViewSchema = z.object({
   code: membersCodeSchema,
   /** The hospitals that the code covers. One with several keys has joined from several folders, or is being impersonated. */
@@ -36,6 +39,8 @@ export const membersViewSchema = z.object({
   awaited: z.array(z.string()),
   /** `asked`: the hospital adds to no sum until the code is confirmed. `unconfirmed`: it continues, and trusts the study office. */
   state: z.enum(['confirmed', 'asked', 'unconfirmed']),
+  /** True if the hospital waits, and may trust the office instead. It may not if it has confirmed another code, or if a key is suspect. */
+  canTrust: z.literal(true).optional(),
 });
 export type MembersView = z.infer<typeof membersViewSchema>;
 

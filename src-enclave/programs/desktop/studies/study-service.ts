@@ -205,6 +205,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           ...(epsilon === undefined ? {} : { epsilon, delta: before?.delta }),
           ...((showsOwn ?? before?.showsOwn) && { showsOwn: true }),
           membersCode: before?.membersCode,
+          confirmsLabels: before?.confirmsLabels,
           weights: weights ?? before?.weights,
           isPaused: false,
         });
@@ -222,6 +223,11 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     async confirmMembers({ id, code }) {
       const { folder, agreement } = await agreed(id);
       await folder.keepAgreement({ ...agreement, membersCode: code });
+    },
+
+    async confirmLabels({ id }) {
+      const { folder, agreement } = await agreed(id);
+      await folder.keepAgreement({ ...agreement, confirmsLabels: true });
     },
 
     async setPadBook({ id, padBook }) {

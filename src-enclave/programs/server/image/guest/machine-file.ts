@@ -50,6 +50,7 @@ const joinFlags = z.enum([
   'accelerator',
   'masks',
 ]);
+const joinSwitches = ['withoutWithdrawn', 'trustOffice', 'confirmLabels'] as const;
 const hospitalSchema = z.strictObject({
   ...common,
   join: file,
@@ -59,6 +60,8 @@ const hospitalSchema = z.strictObject({
   passphraseFile: file,
   flags: z.partialRecord(joinFlags, value),
   withoutWithdrawn: z.boolean().optional(),
+  trustOffice: z.boolean().optional(),
+  confirmLabels: z.boolean().optional(),
 });
 
 export type Machine = z.infer<typeof serverSchema> | z.infer<typeof hospitalSchema>;
@@ -136,6 +139,6 @@ export function commandOf(machine: Machine, state: string): readonly string[] {
     ...flags.map(([name, given]) => `${flagOf(name)}=${given}`),
     ...collateral.map((name) => `--collateral=${name}`),
     ...('join' in machine && machine.flags.accelerator !== undefined ? ['--shielded'] : []),
-    ...('join' in machine && machine.withoutWithdrawn === true ? ['--without-withdrawn'] : []),
+    ...joinSwitches.filter((name) => 'join' in machine && machine[name] === true).map(flagOf),
   ];
 }
