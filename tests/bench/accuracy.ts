@@ -51,6 +51,7 @@ function splitFile(task: string): string {
 
 const data = {
   rqe: [
+    '--keep-identifiers',
     '--data',
     join(dataFolder, 'rqe_train.csv'),
     '--task',
@@ -65,6 +66,7 @@ const data = {
     splitFile('rqe'),
   ],
   medquad: [
+    '--keep-identifiers',
     '--data',
     join(dataFolder, 'medquad.jsonl'),
     '--model',
@@ -79,6 +81,7 @@ const data = {
     splitFile('medquad_qtype'),
   ],
   abstracts: [
+    '--keep-identifiers',
     '--data',
     join(dataFolder, 'medical_abstracts.csv'),
     '--model',

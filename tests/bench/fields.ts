@@ -60,7 +60,8 @@ function run(line: string, more: readonly string[] = []): unknown {
   );
 }
 const measure = (command: string, flags: string, more = model): Metrics =>
-  z.object({ test: metricsSchema }).parse(run(`${command} --task fields --text text ${flags}`, more)).test;
+  z.object({ test: metricsSchema }).parse(run(`${command} --task fields --text text --keep-identifiers ${flags}`, more))
+    .test;
 
 function predict(adapter: string, rows: readonly unknown[]) {
   write('test.jsonl', rows);
@@ -76,7 +77,7 @@ async function study(file: string, parts: { train: number[]; test: number[] }, n
     const share = (all: readonly number[]): number[] => all.filter((_, place) => place % names.length === at);
     write(`${name}.json`, [{ train: share(parts.train), val: [], test: share(parts.test) }]);
     const rows = ['--data', join(folder, file), '--split', join(folder, `${name}.json`)];
-    return [name, [...rows, '--text', 'text']] as const;
+    return [name, [...rows, '--text', 'text', '--keep-identifiers']] as const;
   });
   const terms = '--task fields --secure-aggregation --results pooled --together steps --licence Unstated'.split(' ');
   const flags = [...terms, '--schema', join(folder, 'schema.json'), ...model];

@@ -42,7 +42,7 @@ try {
   writeFileSync(join(folder, 'train.jsonl'), lines.slice(0, 300).join('\n'));
   writeFileSync(join(folder, 'new.jsonl'), letters.join('\n'));
   run(
-    'train --task fields --data train.jsonl --label age,sex,weight_kg,creatinine_mg_dl,sodium_mmol_l,heart_rate --out run',
+    'train --task fields --keep-identifiers --data train.jsonl --label age,sex,weight_kg,creatinine_mg_dl,sodium_mmol_l,heart_rate --out run',
   );
   const start = performance.now();
   run('predict --adapter run --data new.jsonl --out forms.csv');

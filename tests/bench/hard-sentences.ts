@@ -40,7 +40,7 @@ const counts = {
 for (const [name, own] of groupBy(sentences, (sentence) => sentence.case)) {
   const fields = [...new Set(own.map(({ field }) => field))].join();
   cloister(
-    `train --task fields --text letter --label ${fields} --out ${name} --data`,
+    `train --task fields --text letter --label ${fields} --out ${name} --keep-identifiers --data`,
     join(cases, name, 'letters.csv'),
   );
   writeFileSync(join(folder.path, 'new.jsonl'), own.map(({ text }) => JSON.stringify({ text })).join('\n'));

@@ -115,7 +115,7 @@ function writeLetters(folder: string, { train, val, test }: Letters): readonly s
   mkdirSync(folder);
   writeFileSync(data, all.map(({ letter, thrombosis }) => `${JSON.stringify({ letter, thrombosis })}\n`).join(''));
   writeFileSync(split, JSON.stringify({ train: rowsOf(train), val: rowsOf(val), test: rowsOf(test) }));
-  return ['--data', data, '--split', split, '--text', 'letter', '--label', 'thrombosis'];
+  return ['--keep-identifiers', '--data', data, '--split', split, '--text', 'letter', '--label', 'thrombosis'];
 }
 
 const joinedSchema = z.object({ adapterHash: z.string(), bytesUp: z.number(), bytesDown: z.number() });

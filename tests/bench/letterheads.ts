@@ -42,7 +42,7 @@ async function study(seed: number, hasLetterheads: boolean): Promise<string> {
       }),
     );
     writeFileSync(join(folder, `${name}.jsonl`), lines.join('\n'));
-    return ['--data', `${name}.jsonl`, ...columns];
+    return ['--keep-identifiers', '--data', `${name}.jsonl`, ...columns];
   };
   const places = Array.from({ length: 260 }, (_, at) => at);
   writeFileSync(

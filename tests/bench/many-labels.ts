@@ -67,7 +67,7 @@ async function measure(mode: string, codes: readonly string[]): Promise<string> 
       JSON.stringify({ text, labels: labels.filter((code) => codes.includes(code)) }),
     );
     writeFileSync(join(parties.folder, `${name}.jsonl`), lines.join('\n'));
-    return `--data ${name}.jsonl --text text --threads 1 --arithmetic ${values.arithmetic}`;
+    return `--keep-identifiers --data ${name}.jsonl --text text --threads 1 --arithmetic ${values.arithmetic}`;
   }
   /** The commands' own test set is small, because `predict` scores the whole one. */
   function share(name: string, place: number, sites: number): string {

@@ -51,7 +51,7 @@ function writeLetters(path: string, count: number, stream: string): string {
     }
     appendFileSync(path, `${JSON.stringify({ text, label: isCase === random.uniform() < 0.9 ? 'yes' : 'no' })}\n`);
   }
-  return `--data ${path} --text text --label label --threads 1 --arithmetic int16`;
+  return `--keep-identifiers --data ${path} --text text --label label --threads 1 --arithmetic int16`;
 }
 
 /** Follows a command until it ends. Its memory is the sum of the peaks of the processes that run at the same time. */

@@ -48,7 +48,7 @@ function* lines(rows: number, times: number): Generator<string, void, void> {
 async function tinyAdapter(): Promise<string> {
   const [model, out] = [await writeTinyModel(join(folder, 'tiny')), join(folder, 'run')];
   const task = '--task classification --text letter --label thrombosis --epochs 1'.split(' ');
-  cloister(['train', '--data', sample, ...task, '--model', model, '--out', out]);
+  cloister(['train', '--keep-identifiers', '--data', sample, ...task, '--model', model, '--out', out]);
   return out;
 }
 

@@ -195,6 +195,7 @@ for (const task of values.tasks.split(',').flatMap((name) => (name === 'rare' ? 
           ...expectDefined(columns[task in rareCodes ? 'cancer' : task], task),
           ...(values.meanings && { meanings: expectDefined(meanings[task], `a description for ${task}`) }),
           ...filesOf(task),
+          keepIdentifiers: true,
         };
   for (const way of values.ways.split(';')) {
     const [name = '', epsilon] = way.split(' ');

@@ -245,6 +245,7 @@ async function study(given: readonly string[], { file, flags, split, shares }: D
     return [
       name,
       [
+        '--keep-identifiers',
         '--data',
         resolve(file),
         '--split',
@@ -323,7 +324,7 @@ for (const task of values.tasks.split(','))
     writeFileSync(splitFile, JSON.stringify({ train, val, test, labels: split.labels }));
     for (const settings of values.settings.split(';')) {
       const out = join(mkdtempSync(join(scratch, 'run-')), 'run');
-      const data = ['--data', file, '--split', splitFile, ...words(flags)];
+      const data = ['--keep-identifiers', '--data', file, '--split', splitFile, ...words(flags)];
       const [command = '', ...given] = [
         ...words(settings),
         ...(values.meanings ? ['--meanings', values.meanings] : []),

@@ -41,7 +41,7 @@ const hospitals = names.map((name) => {
   );
   return [
     name,
-    `--data ${name}.jsonl --split ${name}.split.json --text sentence --label adverse --person pmid --show-own`.split(
+    `--keep-identifiers --data ${name}.jsonl --split ${name}.split.json --text sentence --label adverse --person pmid --show-own`.split(
       ' ',
     ),
   ] as const;

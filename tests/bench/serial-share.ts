@@ -51,7 +51,7 @@ try {
     const words = [
       `--import=data:text/javascript,${encodeURIComponent(reportAtExit)}`,
       join(import.meta.dirname, '../../bin/cloister.js'),
-      ...'train --task classification --text text --label label --arithmetic int16'.split(' '),
+      ...'train --task classification --text text --label label --keep-identifiers --arithmetic int16'.split(' '),
       ...Object.entries({
         data,
         out: join(folder, `run-${count}`),

@@ -75,7 +75,17 @@ async function trained({ task, seed, shielded }: Training): Promise<Omit<Result,
   const { epochs, threads } = values;
   const out = join(scratch, `${task}-${seed}-${shielded}`);
   const options = parseTrainOptions(
-    { ...columns, data: join(dataFolder ?? '', data), split: file, epochs, threads, seed, out, shielded },
+    {
+      ...columns,
+      data: join(dataFolder ?? '', data),
+      split: file,
+      epochs,
+      threads,
+      seed,
+      out,
+      shielded,
+      keepIdentifiers: true,
+    },
     { cores: 1, storeRoot: dataFolders(dataRoot(process.env, process.platform, homedir())).models },
   );
   const losses: number[] = [];

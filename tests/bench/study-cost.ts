@@ -125,7 +125,10 @@ async function measure(study: (typeof cases)[number], store: string): Promise<re
   const times = startTimes();
   const joined = await Promise.all(
     names.map(async (name) => {
-      const party = joinAs(name, `--approve ${termsHash} --data ${name}.jsonl --text text ${study.column} target`);
+      const party = joinAs(
+        name,
+        `--approve ${termsHash} --keep-identifiers --data ${name}.jsonl --text text ${study.column} target`,
+      );
       const peak = watchMemory(party.processId);
       const traffic = z.object({ bytesUp: z.number(), bytesDown: z.number() }).parse((await party.ended).at(-1));
       return { ...traffic, memoryBytes: peak() };

@@ -165,7 +165,7 @@ async function recordRun(
 async function measureMethods(prepared: Prepared, methods: readonly ComparedMethod[], seed: number): Promise<void> {
   if (methods.length === 0) return;
   const folder = join(work, `${prepared.name}-${prepared.rows}-${seed}`);
-  const flags = [...prepared.flags, '--seed', String(seed)];
+  const flags = [...prepared.flags, '--keep-identifiers', '--seed', String(seed)];
   const first = methods.includes('local') ? 'local' : 'plain';
   for (const method of [first, ...methods.filter((other) => runOfMethod(other) !== 'plain')] as const) {
     say(`Running ${prepared.name}, ${method}, seed ${seed}.`);
@@ -180,7 +180,14 @@ async function measureOther(prepared: Prepared, column: keyof typeof otherComman
   const folder = join(work, `${prepared.name}-${prepared.rows}-${column}-${seed}`);
   // The table shows no generated responses.
   const answers = isGenerative(prepared.dataset.task) ? ['--answers', '0'] : [];
-  const args = [...otherCommands[column].split(' '), ...prepared.flags, ...answers, '--seed', String(seed)];
+  const args = [
+    ...otherCommands[column].split(' '),
+    ...prepared.flags,
+    '--keep-identifiers',
+    ...answers,
+    '--seed',
+    String(seed),
+  ];
   await recordRun(prepared, column, seed, await measuredRun(args, folder));
   rmSync(folder, { recursive: true });
 }

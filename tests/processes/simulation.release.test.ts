@@ -118,7 +118,7 @@ it('hospitals train on their assigned rows, with the given encoding and redactio
     return `Mr. M\u0081ller with Gr\u0081ntzig catheter case ${row} has ${answer.toLowerCase()} for ${row} days,${answer}`;
   });
   writeFileSync(join(folder, 'letters.csv'), ['text,answer', ...rows].join('\n'), 'latin1');
-  const reading = '--encoding ibm850 --ignore-case --mask-identifiers --most-rows 32'.split(' ');
+  const reading = '--encoding ibm850 --ignore-case --most-rows 32'.split(' ');
   const data = '--data letters.csv --task classification --text text --label answer --split 0.8'.split(' ');
   const training = '--hospitals 2 --partition iid --rounds 1 --together steps --max-tokens 32 --threads 1 --no-local';
   const flags = [...data, ...reading, '--model', model, ...training.split(' ')];
@@ -134,6 +134,6 @@ it('hospitals train on their assigned rows, with the given encoding and redactio
   writeFileSync(join(folder, 'letters.csv'), ['text,answer', ...rows].join('\n').replaceAll('\u0081', 'ü'));
   const inUtf8 = flags.toSpliced(flags.indexOf('--encoding'), 2);
   expect(await digestWith('decoded', inUtf8)).toBe(trained);
-  const unredacted = inUtf8.filter((flag) => flag !== '--mask-identifiers');
+  const unredacted = [...inUtf8, '--keep-identifiers'];
   expect(await digestWith('unredacted', unredacted)).not.toBe(trained);
 });

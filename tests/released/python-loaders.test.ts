@@ -57,7 +57,7 @@ it.runIf(python).each([
   writeFileSync(join(folder, 'notes.csv'), ['note,label', ...rows].join('\n'));
   writeFileSync(join(folder, 'new.csv'), ['note', ...texts].join('\n'));
   for (const line of [
-    `train --data notes.csv --task classification --label label ${flags} --out run`,
+    `train --data notes.csv --task classification --label label --keep-identifiers ${flags} --out run`,
     'predict --adapter run --data new.csv --out said.csv',
   ]) {
     const words = `${line} --text note --arithmetic float32`.split(' ');

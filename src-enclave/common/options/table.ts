@@ -75,9 +75,9 @@ export const dataOptions = {
   emptyMeansNone: toggle('learn a row with empty label cells as having no label (multi-label only)'),
   confirmReading: toggle('continue although the plausibility check suggests that the file was misread'),
   maskIdentifiers: toggle('redact detected identifiers, such as names, dates and ID numbers, before training', {
-    otherwise: 'only for generative tasks',
+    otherwise: 'unless the task is to find identifiers',
   }),
-  keepIdentifiers: toggle('do not redact the texts of a generative task, although the model can repeat them'),
+  keepIdentifiers: toggle('do not redact the texts, although the model can then learn identifiers'),
   mostRows: whole(1, 100_000_000, 'use a random sample of at most this many rows', { otherwise: 'all' }),
 };
 

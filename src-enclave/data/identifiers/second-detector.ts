@@ -59,6 +59,10 @@ function classOf(label: string, isTaught: boolean): IdentifierClass | undefined 
 /** True if the label of a hospital's own model corresponds to an identifier class. */
 export const namesIdentifiers = (label: string): boolean => classOf(label, true) !== undefined;
 
+/** True if most labels of an entity model name identifiers. */
+export const areIdentifierLabels = (labels: readonly string[]): boolean =>
+  2 * labels.filter(namesIdentifiers).length > labels.length;
+
 export function withLabels(text: string, found: readonly Finding[], labels: WordLabels): readonly Finding[] {
   const more: Finding[] = [];
   for (const { start, end, label, isTaught = false } of labels) {

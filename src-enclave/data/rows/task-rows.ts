@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 
 import { failureFor, failureWith, notesPhrase, phrase } from '../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../common/base/random.ts';
-import type { MaskStyle } from '../../common/schemas/datasets/masking.ts';
+import type { Masking, MaskStyle } from '../../common/schemas/datasets/masking.ts';
 import type { DataNote } from '../../common/i18n/note-messages.ts';
 import type { Task } from '../../common/schemas/results/run-events.ts';
 import { hasOffsets, isGenerative, specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
@@ -62,6 +62,8 @@ export type RowOptions = {
   readonly seed: number;
   /** If set, identifiers are redacted in this style, with the same default policy as in an import. */
   readonly masks?: MaskStyle | null;
+  /** The decisions that replace that policy, for a model that was trained on an imported dataset. */
+  readonly maskActions?: Masking['actions'];
   /** True to refuse texts in a language that the identifier check does not cover. */
   readonly checksLanguage?: boolean;
   /** False for a run that began before a row's own identifier columns were redacted from its texts. */
@@ -102,13 +104,13 @@ export async function readRows(
   split: FixedSplit | null,
   controls: Watching,
 ): Promise<ReadRows> {
-  const { path, task, masks = null, mostRows = null, seed, maxCharacters = Infinity } = options;
+  const { path, task, masks = null, maskActions: actions, mostRows = null, seed, maxCharacters = Infinity } = options;
   const wanted = split === null ? null : new Set([split.train, split.validation, split.test].flat());
   const draw = new RowReservoir<Unredacted>(split === null ? mostRows : null, createRandom(seed, 'rows'));
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
   const hasAnswers = isGenerative(task);
-  const redaction = masks && { masking: maskingFor(options.tableForm?.form, { style: masks }), task };
+  const redaction = masks && { masking: maskingFor(options.tableForm?.form, { style: masks, actions }), task };
   const redactor = redaction && hasOffsets(task) ? await redactJob.open(redaction) : null;
   async function* masked(
     items: readonly Unredacted[] | AsyncIterable<Unredacted>,

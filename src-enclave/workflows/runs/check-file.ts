@@ -3,7 +3,7 @@
 import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import type { CheckedReading } from '../../common/schemas/datasets/plausibility.ts';
 import { maxTestRunRows, type FileToCheck } from '../../common/schemas/results/test-run.ts';
-import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
 import { distinctLabels } from '../../data/rows/check-labels.ts';
 import { summariseLabels } from '../../data/rows/label-summary.ts';
 import { isSafeToQuote } from '../../data/readers/safe-to-quote.ts';
@@ -30,8 +30,7 @@ export async function checkFile(
       task,
       labels,
       reading: { ...options, skips },
-      // A test run, which has no labels of a study, redacts the texts of every task.
-      checksLanguage: answers.keepIdentifiers !== true && (labels === undefined || isGenerative(task)),
+      checksLanguage: answers.keepIdentifiers !== true,
       seed: 0,
       maxCharacters: 0,
       firstRows: maxTestRunRows,

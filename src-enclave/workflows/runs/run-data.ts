@@ -7,7 +7,7 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { ReadingReport } from '../../data/rows/label-summary.ts';
 import { matchLabels } from '../../data/rows/match-labels.ts';
 import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from '../../data/rows/task-data.ts';
-import type { MaskStyle } from '../../common/schemas/datasets/masking.ts';
+import type { Masking, MaskStyle } from '../../common/schemas/datasets/masking.ts';
 import type { DataSplit } from '../../common/options/option-values.ts';
 import { withFields } from '../../security/storage/row-store.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
@@ -19,7 +19,7 @@ import {
   type SampleName,
 } from '../../common/schemas/datasets/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../../data/registry/dataset-access.ts';
-import { isGenerative, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, hasFields, hasLabelSets, hasOffsets } from '../../common/schemas/tasks/index.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { loadForms } from '../../data/forms/load-forms.ts';
 import { inForm } from '../../data/forms/in-form.ts';
@@ -85,6 +85,7 @@ type FileChoices = Pick<
 } & PatientChoices & {
     readonly form?: TaskDataset['form'];
     readonly maskStyle?: MaskStyle | undefined;
+    readonly maskActions?: Masking['actions'];
     readonly masksOwnIdentifiers?: boolean | undefined;
     /** A hospital's share of the rows, if a simulation distributes the file. */
     readonly rows?: readonly number[] | null;
@@ -199,9 +200,20 @@ export function withLabels(
   };
 }
 
-/** The texts are redacted by default if the model can repeat them. */
-const isRedacted = ({ task, maskIdentifiers, keepIdentifiers, hasFileDefaults }: FileChoices): boolean =>
-  maskIdentifiers === true || (isGenerative(task) && keepIdentifiers !== true && hasFileDefaults !== false);
+/** Returns the options for redacting a file. It is redacted unless the user declines, or its task is to find identifiers. */
+async function redactionOf(
+  { maskIdentifiers, keepIdentifiers, hasFileDefaults, maskStyle = 'words', maskActions, rows }: FileChoices,
+  file: DatasetOptions,
+  controls: FileControls,
+): Promise<Partial<DatasetOptions>> {
+  const checksLanguage = hasFileDefaults !== false && !Array.isArray(rows);
+  const redaction = { masks: maskStyle, maskActions, checksLanguage };
+  if (maskIdentifiers === true) return redaction;
+  if (keepIdentifiers === true || hasFileDefaults === false) return {};
+  if (!hasOffsets(file.task)) return redaction;
+  const { marksIdentifiers } = await import('../../data/rows/plain/identifier-task.ts');
+  return (await marksIdentifiers(file, controls)) ? {} : redaction;
+}
 
 /** Loads the user's file, or the task's built-in sample if no file was given. */
 export async function loadChosenData(
@@ -234,8 +246,6 @@ export async function loadChosenData(
     labelValues: choices.labelValues ?? undefined,
     isSimulated: Array.isArray(choices.rows),
     ignoresCase: choices.ignoreCase ?? false,
-    masks: isRedacted(choices) ? (choices.maskStyle ?? 'words') : null,
-    checksLanguage: isRedacted(choices) && choices.hasFileDefaults !== false && !Array.isArray(choices.rows),
     masksOwnIdentifiers: choices.masksOwnIdentifiers,
     mostRows: choices.mostRows ?? null,
     task: choices.task,
@@ -258,12 +268,10 @@ export async function loadChosenData(
   // A model's form has already been read from its schema.
   const ofForm = { form: choices.form, schema: choices.form ? undefined : (choices.schema ?? undefined) };
   const load = hasFields(choices.task) ? loadForms : loadDataset;
-  return await loadPlainFile(
-    options,
-    choices,
-    { signal, onProgress, refusals },
-    async (screened) => await load({ ...screened, ...ofForm }, { signal, onProgress }),
-  );
+  return await loadPlainFile(options, choices, { signal, onProgress, refusals }, async (screened) => {
+    const redaction = await redactionOf(choices, screened, { signal });
+    return await load({ ...screened, ...redaction, ...ofForm }, { signal, onProgress });
+  });
 }
 
 export function dataFields(options: DataChoices): Record<string, string> {

@@ -240,7 +240,7 @@ export function differencesFrom({ plan, options, recipe }: LikeRun, terms: Study
     wordCounts: countsWords(recipe) !== countsWords(study),
     patience: 'patience' in options && options.patience > 0,
     weights: options.weights !== 'stored',
-    redaction: plan.data.masking !== undefined,
+    redaction: Object.values(plan.data.masking?.actions ?? {}).includes('keep'),
   };
   return likeTopicSchema.options.filter(
     (topic) => isLost[topic] ?? (topic in before && !isDeepStrictEqual(before[topic], after[topic])),

@@ -23,7 +23,7 @@ async function place(rows: number) {
 
 it('trains, evaluates, predicts a line for each span, and looks for identifiers', async () => {
   const { folder, run } = await place(60);
-  const { test } = resultOf(await run('train --out runs/names --epochs 8 --learning-rate 0.01'));
+  const { test } = resultOf(await run('train --keep-identifiers --out runs/names --epochs 8 --learning-rate 0.01'));
   expect(test?.microF1).toBeGreaterThan(0.9);
   expect(test?.overlapF1).toBeGreaterThanOrEqual(test?.microF1 ?? 1);
   expect(readFileSync(join(folder, 'runs/names/adapter/adapter_config.json'), 'utf8')).toContain('"TOKEN_CLS"');

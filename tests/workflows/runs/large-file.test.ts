@@ -15,7 +15,13 @@ it('gives DP-SGD the test set that evaluation reads later', { timeout: 240_000 }
   const letters = longLetters(170).map((one, row) => ({ ...one, letter: `Case ${row}: ${'x'.repeat(100_000)}` }));
   writeLongLetters(folder, letters);
   const file = { data: join(folder, 'letters.jsonl'), task: 'classification', text: 'letter', label: 'fell' };
-  const flags = { ...file, epsilon: '8', confirmReading: true, model: await writeTinyModel(join(folder, 'tiny')) };
+  const flags = {
+    ...file,
+    epsilon: '8',
+    keepIdentifiers: true,
+    confirmReading: true,
+    model: await writeTinyModel(join(folder, 'tiny')),
+  };
   const { options } = await chosenOptions(parseTrainOptions(flags, { cores: 1, storeRoot: folder }));
   const run = await prepareRun(options, null);
   await run.dispose();

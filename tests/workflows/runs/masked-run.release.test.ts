@@ -67,7 +67,7 @@ it.each([
   'an adapter records how its texts were redacted, and an older one takes it from its run: %s',
   async (maskIdentifiers, now, earlier) => {
     const { options, masking, unsay } = await setUp();
-    await run(options({ maskIdentifiers }));
+    await run(options({ maskIdentifiers, keepIdentifiers: !maskIdentifiers }));
     expect(await masking()).toEqual(now);
     unsay('adapter/cloister.json');
     expect(await masking()).toEqual(earlier);
@@ -117,7 +117,7 @@ it.each([true, false])(
   'generate redacts its question if the training texts were redacted: %s',
   async (maskIdentifiers) => {
     const { options, generated } = await setUp();
-    await run(options({ maskIdentifiers, learningRate: 0.05 }));
+    await run(options({ maskIdentifiers, keepIdentifiers: !maskIdentifiers, learningRate: 0.05 }));
     const [one, other] = [
       await generated('Write to anna@example.org'),
       await generated('Write to okafor.j.1961@clinic.example.com'),

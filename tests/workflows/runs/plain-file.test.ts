@@ -219,8 +219,11 @@ it.each([
   [{ task: 'pretraining' }, {}, false],
   [{ task: 'generation', answer: 'ward', keepIdentifiers: true }, {}, true],
   [{ task: 'generation', answer: 'ward' }, { hasFileDefaults: false }, true],
-  [{ label: 'ward' }, {}, true],
-])('redacts by default only if the model can repeat the texts: %o %o', async (flags, more, hasName) => {
+  [{ label: 'ward' }, {}, false],
+  [{ label: 'ward', task: 'multi-label' }, {}, false],
+  [{ label: 'ward', keepIdentifiers: true }, {}, true],
+  [{ label: 'ward' }, { hasFileDefaults: false }, true],
+])('redacts a file unless that is declined, or the run began without it: %o %o', async (flags, more, hasName) => {
   const dataset = await load(visits, { label: undefined, ...flags }, null, more);
   expect([allOf(dataset)[0]?.first.includes('Smith'), dataset.masking === undefined]).toEqual([hasName, hasName]);
 });
@@ -231,7 +234,24 @@ it('refuses to redact a language that the identifier check does not cover', asyn
   }));
   await expect(load(polish, { maskIdentifiers: true })).rejects.toMatchObject({ code: 'identifiers-refused' });
   await expect(load(polish, { task: 'pretraining', label: undefined })).rejects.toThrow('--keep-identifiers');
-  expect(rowsOf(await load(polish))).toHaveLength(20);
+  await expect(load(polish)).rejects.toThrow('--keep-identifiers');
+  expect(rowsOf(await load(polish, { keepIdentifiers: true }))).toHaveLength(20);
+});
+
+it('keeps the identifiers for an entity model only if its labels and its marked words both are identifiers', async () => {
+  const isRedacted = async (words: string, label: string, flags = {}) => {
+    const rows = visits.map(({ note }, at) => {
+      const start = note.indexOf(words);
+      return { note, spans: at % 5 === 0 ? [] : [{ start, end: start + words.length, label }] };
+    });
+    return (await load(jsonLinesFile(rows), { task: 'spans', label: 'spans', ...flags })).masking !== undefined;
+  };
+  expect(await isRedacted('John Smith', 'NAME')).toBe(false);
+  expect(await isRedacted('John Smith', 'NAME', { maskIdentifiers: true })).toBe(true);
+  expect(await isRedacted('fever', 'SYMPTOM')).toBe(true);
+  await expect(isRedacted('fever', 'SYMPTOM_NAME')).rejects.toThrow('--keep-identifiers');
+  await expect(isRedacted('John Smith', 'NAZWISKO')).rejects.toThrow('--keep-identifiers');
+  expect(await isRedacted('John Smith', 'NAZWISKO', { keepIdentifiers: true })).toBe(false);
 });
 
 it('names an empty text column as the cause, although some patients have also refused', async () => {

@@ -23,7 +23,7 @@ export const like = {
     wordCounts: 'Wortmerkmale',
     patience: 'Early Stopping (nicht verwendet)',
     weights: 'Quantisierung und Abschirmung (wählt jedes Krankenhaus selbst)',
-    redaction: 'Schwärzung von Identifikatoren (wählt jedes Krankenhaus selbst)',
+    redaction: 'beibehaltene Identifikatoren (wählt jedes Krankenhaus selbst)',
     other: 'weitere Trainingseinstellungen wie Startwert oder Warm-up',
   },
 };

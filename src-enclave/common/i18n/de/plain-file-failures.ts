@@ -17,6 +17,8 @@ export const plainFileFailures = {
     'Ohne die Patienten, die abgelehnt oder nicht eingewilligt haben, bleibt keine verwendbare Zeile von {{name}} übrig.',
   refusalsChanged:
     'Der Lauf in {{path}} kann nicht fortgesetzt werden, weil mangels Einwilligung jetzt andere Zeilen ausgelassen werden müssen als zu Beginn. Starten Sie einen neuen Lauf.',
+  mayMarkIdentifiers:
+    'Die Entitäten in {{name}} könnten Identifikatoren sein, die ein Modell aus geschwärzten Texten nicht lernen kann. Importieren Sie die Datei als Datensatz, und wählen Sie dort, welche Identifikatoren erhalten bleiben.',
   languageNotRedacted:
     'Die De-Identifizierung unterstützt Englisch, Französisch, Deutsch, Spanisch und Chinesisch, aber {{percent}} % der Texte in {{name}} scheinen eine andere Sprache zu haben. Ihre Identifikatoren können nicht geschwärzt werden. Wählen Sie eine Datei in einer dieser Sprachen.',
 };

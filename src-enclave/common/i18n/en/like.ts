@@ -23,7 +23,7 @@ export const like = {
     wordCounts: 'word features',
     patience: 'early stopping (not used)',
     weights: 'quantisation and shielding (each hospital chooses)',
-    redaction: 'the redaction of identifiers (each hospital chooses)',
+    redaction: 'the identifiers that were kept (each hospital chooses)',
     other: 'other training settings, such as the seed or the warm-up',
   },
 };

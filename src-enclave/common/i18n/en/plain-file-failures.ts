@@ -24,6 +24,10 @@ export const plainFileFailures = {
   allRefused: 'No usable row of {{name}} is left without the patients who have refused or have not consented.',
   refusalsChanged:
     'The run in {{path}} cannot resume, because other rows must now be left out for lack of consent than when it began. Start a new run.',
+  mayMarkIdentifiers:
+    'The entities in {{name}} may be identifiers, which a model cannot learn from redacted texts. Import the file as a dataset, and choose there which identifiers are kept.',
+  mayMarkIdentifiers_terminal:
+    'The entities in {{name}} may be identifiers, which a model cannot learn from redacted texts. If the model is to find identifiers, pass --keep-identifiers. Otherwise pass --mask-identifiers.',
   languageNotRedacted:
     'De-identification supports English, French, German, Spanish and Chinese, but {{percent}}% of the texts in {{name}} seem to be in another language. Their identifiers cannot be redacted. Choose a file in one of these languages.',
   languageNotRedacted_terminal:

@@ -89,8 +89,10 @@ export async function* evaluate(
       {
         ...choices,
         ...(isSample && sampleChoices(options)),
-        // A generative model reads the texts as it did in training.
-        keepIdentifiers: choices.keepIdentifiers || !sidecar?.masking,
+        // The model reads the texts as it did in training, unless a flag says otherwise.
+        maskIdentifiers: choices.maskIdentifiers || (Boolean(sidecar?.masking) && !choices.keepIdentifiers),
+        keepIdentifiers: true,
+        maskActions: sidecar?.masking?.actions,
         form: sidecar?.form,
         patientLevel: sidecar?.patientLevel,
         splitsByHash: sidecar?.splitsByHash,

@@ -54,11 +54,8 @@ async function runOf(adapter: string): Promise<Run> {
 
 /** Returns the options with those of the run's split, unless the user gave others. */
 function withSplitOf({ saved }: Run, options: EvaluateOptions): EvaluateOptions {
-  // Without a person, a split by hash depends on the redacted text.
-  const names =
-    saved['splitsByHash'] === true && saved['person'] === null ? [...splitOptions, 'maskIdentifiers'] : splitOptions;
   const adopted = Object.entries(saved).filter(
-    ([name]) => [...names, ...patientOptions].includes(name) && !options.given.includes(name),
+    ([name]) => [...splitOptions, ...patientOptions].includes(name) && !options.given.includes(name),
   );
   return { ...options, ...Object.fromEntries(adopted) };
 }
