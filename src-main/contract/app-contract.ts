@@ -29,7 +29,7 @@ import {
   withdrawalCalls,
 } from '../../src-enclave/common/ipc/data-calls.ts';
 import { backupContentsSchema } from '../../src-enclave/common/schemas/datasets/backup-contents.ts';
-import { comparisonCalls } from '../../src-enclave/common/ipc/comparison-calls.ts';
+import { comparisonCalls, comparisonRequestSchema } from '../../src-enclave/common/ipc/comparison-calls.ts';
 import { runCalls } from '../../src-enclave/common/ipc/run-calls.ts';
 import { labelCalls } from '../../src-enclave/common/ipc/label-calls.ts';
 import { importIdSchema, importViewSchema } from '../../src-enclave/common/schemas/datasets/import-view.ts';
@@ -222,7 +222,10 @@ export const appContract = {
     restart: invoke(z.void(), z.void()),
     changed: notify(enclaveStatusSchema),
   },
-  comparisons: comparisonCalls,
+  comparisons: {
+    ...comparisonCalls,
+    exportReport: invoke(comparisonRequestSchema.extend(format), savedSchema.nullable()),
+  },
   runs: {
     ...runCalls,
     /** Starts a quick first simulation with the sample dataset, the built-in model and a time budget. */

@@ -86,6 +86,7 @@ export {
 export { sayStages, stageMessages } from '../../src-enclave/common/i18n/stage-messages.ts';
 export { comparisonWords, roughTime, sayComparisonTime } from '../../src-enclave/common/i18n/comparison-messages.ts';
 export type { ComparisonSource, ComparisonView } from '../../src-enclave/common/ipc/comparison-calls.ts';
+export { nameInList, namesOnLines } from '../../src-enclave/common/schemas/study/name-lists.ts';
 export { defaultMethods } from '../../src-enclave/common/options/compared-methods.ts';
 export { modelsTable, sayKept, sayScored } from '../../src-enclave/common/i18n/kept-messages.ts';
 export { sayRefusal } from '../../src-enclave/common/i18n/refusal-messages.ts';

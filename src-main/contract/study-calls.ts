@@ -158,6 +158,9 @@ export const officeCalls = {
   tryAgain: invoke(office, z.void()),
   /** Removes the study from the list without deleting its folder. */
   remove: invoke(office, z.void()),
+  /** Lists the studies that were removed from the list, and whose folders still exist. */
+  listRemoved: invoke(z.void(), z.array(officeRecordSchema.pick({ id: true, folderName: true }))),
+  restore: invoke(office, officeRecordSchema),
   changed: notify(officeRecordSchema),
   removed: notify(office),
 };

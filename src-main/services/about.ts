@@ -64,7 +64,7 @@ export function versionLine(updates: Updates | null): readonly CheckLine[] {
   }
 }
 
-/** Returns the `ws:` or `wss:` URLs of the servers of all studies that this hospital has joined. */
+/** Returns the `ws:` or `wss:` URLs of the servers that this computer’s studies still need. */
 type StudyServers = () => Promise<readonly string[]>;
 
 const responseTimeoutMs = 10_000;

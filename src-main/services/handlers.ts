@@ -11,6 +11,7 @@ import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contr
 import { sampleSimulation } from '../../src-enclave/common/ipc/run-calls.ts';
 import type { ActivityEntry, AppContract, CheckLine, ChosenFile, Saved } from '../contract/index.ts';
 import type { ActivityLog } from './activity-log.ts';
+import { neededServers } from './studies/needed-servers.ts';
 import { appInfo, checkupOfMain, isolationOf, versionLine } from './about.ts';
 import { auditedChanges, auditedToken } from './audited-settings.ts';
 import { deliverSaved } from './deliver-saved.ts';
@@ -114,21 +115,28 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       return { folderName: basename(folder), fileName, checkedAccuracy: null };
     });
   };
+  /** Returns the servers that the check-up contacts, and counts those connections. */
+  const serversToCheck = async (): Promise<readonly string[]> => {
+    const servers = neededServers(await studies.list(), await offices.list());
+    for (const server of servers) egress.connected('handshake', new URL(server).host);
+    return servers;
+  };
 
   return {
     app: {
       info: () => appInfo(shell, parts.startedAtMs),
       checkup: async () => {
-        for (const server of parts.studies.servers()) egress.connected('handshake', new URL(server).host);
         const [ofEnclave, ofMain] = await Promise.all([
           checkupOfEnclave(enclave),
-          checkupOfMain(shell, async () => parts.studies.servers()),
+          checkupOfMain(shell, serversToCheck),
         ]);
         return [...ofEnclave, ...ofMain, ...versionLine(parts.updates?.updates ?? null)];
       },
       isolation: async () => {
         const found = await enclave.process.confinement().catch(() => null);
-        return isolationOf(shell, supervisor.status.processId, parts.studies.servers().length > 0, found);
+        const joined = await studies.list().catch(() => []);
+        const hasStudies = joined.some(({ state }) => state !== 'invited' && state !== 'left');
+        return isolationOf(shell, supervisor.status.processId, hasStudies, found);
       },
       activity: () => [...activity.entries],
       egress: () => egress.egress,
@@ -172,6 +180,12 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     enclave: { status: () => supervisor.status, restart: () => supervisor.restart() },
     comparisons: {
       ...enclave.comparisons,
+      exportReport: ({ id, format, language }) =>
+        recorded(
+          'report-exported',
+          id,
+          savePage('SIMULATED-comparison', format, () => enclave.comparisons.report({ id, language })),
+        ),
       plan: async (source) => {
         await parts.probeGpu();
         return await enclave.comparisons.plan(source);
@@ -332,6 +346,8 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       invite: ({ id, hospital, validates }) => offices.invite(id, hospital, validates),
       tryAgain: ({ id }) => offices.tryAgain(id),
       remove: ({ id }) => offices.remove(id),
+      listRemoved: () => offices.listRemoved(),
+      restore: ({ id }) => offices.restore(id),
     },
     data: enclave.data,
     vault: {

@@ -20,6 +20,8 @@ export type ButtonProps = {
   readonly icon?: IconName | undefined;
   readonly onPress?: () => void;
   readonly type?: 'button' | 'submit';
+  /** The ID of the form that the button submits, if the button is outside it. */
+  readonly form?: string;
   /** True while the button's action is running. The button keeps focus but ignores further presses. */
   readonly isPending?: boolean;
   /** Blocks the button, with a sentence that explains why. */
@@ -32,7 +34,7 @@ export type ButtonProps = {
 };
 
 export function Button(props: ButtonProps): ReactElement {
-  const { children, variant = 'secondary', size = 'md', icon, onPress, type = 'button' } = props;
+  const { children, variant = 'secondary', size = 'md', icon, onPress, type = 'button', form } = props;
   const { isPending = false, blockedReason, reasonPlacement = 'beside', autoFocus, label, buttonRef } = props;
   const { t } = useTexts();
   const reasonId = useId();
@@ -46,6 +48,7 @@ export function Button(props: ButtonProps): ReactElement {
       {...present({
         onPress: isBlocked || onPress === undefined ? undefined : () => onPress(),
         autoFocus,
+        form,
         ref: buttonRef,
         'aria-label': label,
         'aria-disabled': isBlocked ? true : undefined,

@@ -2,11 +2,18 @@
 
 import type { ReactElement, ReactNode } from 'react';
 
-type FormProps = { readonly className?: string; readonly onSubmit: () => void; readonly children: ReactNode };
+type FormProps = {
+  /** Lets a submit button outside the form, such as in a dialog's footer, refer to it. */
+  readonly id?: string;
+  readonly className?: string;
+  readonly onSubmit: () => void;
+  readonly children: ReactNode;
+};
 
-export function Form({ className = 'stack', onSubmit, children }: FormProps): ReactElement {
+export function Form({ id, className = 'stack', onSubmit, children }: FormProps): ReactElement {
   return (
     <form
+      id={id}
       className={className}
       noValidate
       onSubmit={(event) => {

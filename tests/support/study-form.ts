@@ -19,7 +19,7 @@ export const studyForm = (change: Partial<StudyForm> = {}): StudyForm => ({
   method: { kind: 'federated' },
   channel: 'keystream',
   maxTokens: null,
-  hospitals: 'St. Anna\nWeißensee, Köln',
+  hospitals: 'St. Anna\nWeißensee\nKöln',
   validators: '',
   feasibility: false,
   results: 'none',

@@ -8,6 +8,7 @@ import { chosenRunSchema } from './run-calls.ts';
 
 const method = z.enum(comparedMethods);
 const id = z.object({ id: z.uuid() });
+export const comparisonRequestSchema = id.extend({ language: z.enum(['en', 'de']) });
 
 /** A comparison takes its data and settings from the form of a new run, or from an earlier run. */
 const sourceSchema = z.union([z.strictObject({ choice: chosenRunSchema }), z.strictObject({ run: runIdSchema })]);
@@ -30,7 +31,9 @@ export const comparisonCalls = {
   resume: invoke(id, id),
   /** `run` is null for a method that has not started, and `view` until plain training has finished. */
   get: invoke(
-    id.extend({ language: z.enum(['en', 'de']) }),
+    comparisonRequestSchema,
     z.object({ methods: z.array(z.object({ method, run: runIdSchema.nullable() })), view: viewSchema.nullable() }),
   ),
+  /** Returns the table and the chart as a self-contained HTML page. */
+  report: invoke(comparisonRequestSchema, z.object({ html: z.string() })),
 } as const;

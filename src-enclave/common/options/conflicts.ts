@@ -2,6 +2,7 @@
 // listed in combinations/table.ts. This file adds the options that only refine another one, and the options that imply a setting.
 
 import type { z } from 'zod';
+import { splitNames } from '../schemas/study/name-lists.ts';
 import { aggregationProblem, defaultAggregation, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
 import { acceleratorProblem } from './accelerator-options.ts';
 import type { commandOptions } from './commands.ts';
@@ -72,7 +73,7 @@ export function checkConflicts(choices: Choices, context: z.RefinementCtx): void
 }
 
 const countOf = (names: string | number | null | undefined) =>
-  typeof names === 'string' ? names.split(',').length : names;
+  typeof names === 'string' ? splitNames(names).length : names;
 
 /**
  * Checks a command's options against the table of combinations.

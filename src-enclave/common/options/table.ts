@@ -367,7 +367,11 @@ export const studyOptions = {
     isNeeded: true,
   }),
   purpose: text('<text>', 'purpose of the study, shown to hospitals in the terms', { isNeeded: true }),
-  hospitals: text('<a,b,…>', 'comma-separated names of the hospitals to invite', { isNeeded: true }),
+  hospitals: text(
+    '<a,b,…>',
+    'names of the hospitals to invite, separated by commas, or by semicolons if a name has a comma',
+    { isNeeded: true },
+  ),
   cut: whole(1, 1000, 'use split training: hospitals compute this many lower layers, and the server trains the rest', {
     value: '<layers>',
     otherwise: 'no split training',

@@ -7,6 +7,7 @@ import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { readOfficeFolder } from '../../federation/server/office-folder.ts';
 import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { formatBytes } from '../../reports/format.ts';
+import { splitNames } from '../../common/schemas/study/name-lists.ts';
 import { issuePadFolders } from '../../workflows/studies/office-pads.ts';
 import type { Invocation } from './invocation.ts';
 import { officePassphrase } from './office-passphrase.ts';
@@ -19,7 +20,8 @@ export async function issuePads(study: string, target: string, asked: Invocation
   const { given, print } = asked;
   const { path: folder, terms } = readOfficeFolder(study);
   const [named, size] = [optionalText(given, 'hospitals'), optionalText(given, 'size')];
-  const hospitals = [...new Set(named?.split(',').map((name) => invitedHospital(terms, name)) ?? everyoneIn(terms))];
+  const chosen = named === null ? everyoneIn(terms) : splitNames(named).map((name) => invitedHospital(terms, name));
+  const hospitals = [...new Set(chosen)];
   const halfBytes = size === null ? padBytesNeeded(terms, statedRows(terms)[0]) : parseSize(size);
   const passphrase = await officePassphrase(study, asked);
   const made = await issuePadFolders({ folder, hospitals, halfBytes, target, passphrase });

@@ -6,6 +6,7 @@ import type { z } from 'zod';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { nameFailure } from '../../common/i18n/name-failure.ts';
 import { slugOf } from '../../common/schemas/datasets/record-ids.ts';
+import { hasAmbiguousCommas, splitNames } from '../../common/schemas/study/name-lists.ts';
 import { samples } from '../../common/schemas/datasets/samples.ts';
 import { type StudyChoices, resolveStudyRecipe } from '../../workflows/studies/create-study.ts';
 import type { GivenFlags } from './invocation.ts';
@@ -27,7 +28,7 @@ import { meaningsOf } from '../../workflows/runs/label-descriptions.ts';
 import { likeRun, withNumbersOf, type EarlierRun, type LikeRun } from '../../workflows/studies/like-run.ts';
 import { readRunPlan } from '../../workflows/runs/folder/run-folder.ts';
 import { chosenOptions } from '../../workflows/runs/plan/chosen-options.ts';
-import { identifierOf, nameProblem, namesInTerms, tidyName } from '../../common/schemas/study/real-names.ts';
+import { identifierOf, nameProblem, namesInTerms } from '../../common/schemas/study/real-names.ts';
 import { readForm, type FormChoice } from '../../data/forms/read-form.ts';
 import { isLinearExtractor } from '../../common/schemas/tasks/fields/options.ts';
 import { hasTwoClasses, hasFields } from '../../common/schemas/tasks/index.ts';
@@ -112,7 +113,7 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
     rounds,
     line,
     together: chosen.together ?? (impliesRounds(chosen, Object.keys(given)) ? 'rounds' : null),
-    ...(chosen.expectedRows !== null && { expectedRows: chosen.expectedRows * chosen.hospitals.split(',').length }),
+    ...(chosen.expectedRows !== null && { expectedRows: chosen.expectedRows * splitNames(chosen.hospitals).length }),
     keepsRounds: chosen.channel === 'pad',
     lacksCoordinator: chosen.flower !== null || chosen.validate !== null,
     aggregation: ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
@@ -130,9 +131,10 @@ export async function earlierRun(folder: string, context: Machine): Promise<Earl
 
 /** Converts the typed names of the hospitals and validators to identifiers, and keeps the real names. @throws Failure option-invalid. */
 function hospitalsOf(chosen: Chosen): Pick<StudyChoices, 'hospitals' | 'names' | 'counts'> {
-  const [training = [], validating = []] = [chosen.hospitals, chosen.validators].map((list) =>
-    list?.split(',').map((name) => tidyName(name)),
-  );
+  const lists = [chosen.hospitals, chosen.validators ?? ''];
+  const list = lists.find(hasAmbiguousCommas);
+  if (list !== undefined) throw failureFor('option-invalid', 'hospitalListAmbiguous', { list });
+  const [training = [], validating = []] = lists.map(splitNames);
   const all = [...training, ...validating];
   const problem = nameProblem(all);
   if (problem !== null) throw nameFailure(problem);

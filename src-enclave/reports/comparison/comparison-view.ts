@@ -60,7 +60,7 @@ function notesOf({ plan, measure, results }: MethodResults, language: ResultLang
     hospitals: count(federation?.hospitals.length ?? 0),
   };
   return [
-    notes.data({ ...sizes, model: plan.model.name }),
+    notes.data({ ...sizes, data: data.name, model: plan.model.name }),
     federation?.partition !== 'iid' && notes.skewed,
     measure === 'perplexity' && notes.perplexity,
     areTooFewForVerdict(data.test) ? notes.fewRows : notes.intervals,
@@ -117,16 +117,17 @@ export function comparisonView(compared: MethodResults, language: ResultLanguage
   };
 }
 
-/** Returns a self-contained HTML page in English. */
-export function comparisonPage({ heads, rows, notes, svg }: ComparisonView): string {
-  const { title } = comparisonWords.en;
-  const content = html`${dataTable(title, namedNumbers(...heads), rows)} ${scrollable('Chart', new Html(svg))}
+/** Returns a self-contained HTML page. */
+export function comparisonPage({ heads, rows, notes, svg }: ComparisonView, language: ResultLanguage = 'en'): string {
+  const { title, page } = comparisonWords[language];
+  const content = html`${dataTable(title, namedNumbers(...heads), rows)} ${scrollable(page.chart, new Html(svg))}
   ${notes.map((note) => html`<p class="help">${note}</p>`)}`;
   return renderPage({
     title: `SIMULATED – ${title}`,
+    language,
     header: html``,
     main: html`<h1>${title}</h1>
-      ${card({ id: 'results', heading: 'SIMULATED results', help: null, content })}`,
+      ${card({ id: 'results', heading: page.heading, help: null, content })}`,
     footer: html``,
   });
 }

@@ -1,25 +1,37 @@
 // Keeps the list of study office folders on this computer. `cloister study` adds to it so that the app shows those studies automatically.
 // Only the paths are stored; the keys stay in the folders.
 
-import { unwatchFile, watchFile } from 'node:fs';
+import { existsSync, unwatchFile, watchFile } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 
-const fileSchema = z.object({ schema: z.literal(1), folders: z.array(z.string().min(1)) });
+const pathsSchema = z.array(z.string().min(1));
+/** `removed` holds the folders that the user has removed from the list, so that they can be restored. */
+const fileSchema = z.object({ schema: z.literal(1), folders: pathsSchema, removed: pathsSchema.default([]) });
+type Lists = Omit<z.infer<typeof fileSchema>, 'schema'>;
 
 const fileOf = (dataRoot: string): string => join(dataFolders(dataRoot).app, 'offices.json');
 
-/** Returns the office folders in the order in which they were added. */
-export async function knownOffices(dataRoot: string): Promise<readonly string[]> {
+async function read(dataRoot: string): Promise<Lists> {
   try {
-    return fileSchema.parse(JSON.parse(await readFile(fileOf(dataRoot), 'utf8'))).folders;
+    return fileSchema.parse(JSON.parse(await readFile(fileOf(dataRoot), 'utf8')));
   } catch {
     // The file does not exist yet or is damaged. In the latter case, the user can open the folders again.
-    return [];
+    return { folders: [], removed: [] };
   }
+}
+
+/** Returns the office folders in the order in which they were added. */
+export async function knownOffices(dataRoot: string): Promise<readonly string[]> {
+  return (await read(dataRoot)).folders;
+}
+
+/** Returns the folders that were removed from the list and still exist. */
+export async function removedOffices(dataRoot: string): Promise<readonly string[]> {
+  return (await read(dataRoot)).removed.filter((folder) => existsSync(folder));
 }
 
 /**
@@ -31,17 +43,19 @@ export function watchOffices(dataRoot: string, onChange: () => void): () => void
   return () => unwatchFile(fileOf(dataRoot), onChange);
 }
 
-async function write(dataRoot: string, folders: readonly string[]): Promise<void> {
+async function write(dataRoot: string, lists: Lists): Promise<void> {
   const file = fileOf(dataRoot);
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-  await writeFileAtomically(file, `${JSON.stringify({ schema: 1, folders }, null, 2)}\n`, 0o600);
+  await writeFileAtomically(file, `${JSON.stringify({ schema: 1, ...lists }, null, 2)}\n`, 0o600);
 }
+
+const without = (folders: readonly string[], folder: string): string[] => folders.filter((path) => path !== folder);
 
 /** @throws Failure disk-full, no-permission. */
 export async function rememberOffice(dataRoot: string, folder: string): Promise<void> {
-  const known = await knownOffices(dataRoot);
+  const { folders, removed } = await read(dataRoot);
   const path = resolve(folder);
-  if (!known.includes(path)) await write(dataRoot, [...known, path]);
+  if (!folders.includes(path)) await write(dataRoot, { folders: [...folders, path], removed: without(removed, path) });
 }
 
 /**
@@ -49,8 +63,6 @@ export async function rememberOffice(dataRoot: string, folder: string): Promise<
  * @throws Failure disk-full, no-permission.
  */
 export async function forgetOffice(dataRoot: string, folder: string): Promise<void> {
-  await write(
-    dataRoot,
-    (await knownOffices(dataRoot)).filter((path) => path !== folder),
-  );
+  const { folders, removed } = await read(dataRoot);
+  await write(dataRoot, { folders: without(folders, folder), removed: [...without(removed, folder), folder] });
 }

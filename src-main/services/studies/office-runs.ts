@@ -16,6 +16,7 @@ import {
   forgetOffice,
   knownOffices,
   rememberOffice,
+  removedOffices,
   watchOffices,
 } from '../../../src-enclave/workflows/host/known-offices.ts';
 import { runOfficeWork, startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
@@ -183,6 +184,18 @@ export class OfficeRuns {
     await forgetOffice(this.#options.dataRoot, office.folder);
     this.#offices.delete(id);
     this.#options.onRemoved(id);
+  }
+
+  async listRemoved(): Promise<Pick<OfficeRecord, 'id' | 'folderName'>[]> {
+    const folders = await removedOffices(this.#options.dataRoot);
+    return folders.map((folder) => ({ id: idOf(folder), folderName: basename(folder) }));
+  }
+
+  /** Puts a removed study back on the list. @throws Failure as for `open`. */
+  async restore(id: string): Promise<OfficeRecord> {
+    const folder = (await removedOffices(this.#options.dataRoot)).find((path) => idOf(path) === id);
+    if (folder === undefined) throw failureFor('study-invalid', 'officeStudyGone');
+    return await this.open(folder);
   }
 
   async tryAgain(id: string): Promise<void> {

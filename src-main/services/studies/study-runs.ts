@@ -90,14 +90,6 @@ export class StudyRuns {
     );
   }
 
-  /** Returns the server URLs of the studies that this hospital takes part in, among those loaded so far. */
-  readonly servers = (): readonly string[] => {
-    const taken = [...this.#studies.values()].filter(
-      ({ record }) => record.agreement !== null && record.leftAtMs === null,
-    );
-    return [...new Set(taken.map(({ record }) => record.server))];
-  };
-
   async open(path: string): Promise<StudyView> {
     await this.#stored.loaded();
     const record = await this.#options.enclave.open({ path });

@@ -5,6 +5,7 @@ import { comparisonWords, type ComparisonView } from '../../../src-main/contract
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Link } from '../../components/link.tsx';
+import { MenuButton } from '../../components/menu-button.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { toasts } from '../../components/toast.tsx';
@@ -12,6 +13,8 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { formatPlace, go } from '../../app/places.ts';
 import { isLive } from '../../app/run-facts.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
+import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp, useRunRecord } from '../../app/use-app.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -55,11 +58,30 @@ function Results({ view: { heads, rows, notes, svg } }: { readonly view: Compari
   );
 }
 
+function ExportMenu({ id }: { readonly id: string }): ReactElement {
+  const { t, language } = useTexts();
+  const canPrint = useApp(({ info }) => info?.canPrintToPdf === true);
+  const save = async (format: 'html' | 'pdf'): Promise<void> =>
+    showSavedToast(await attempt(api.comparisons.exportReport({ id, format, language })), 'runs.exported.report');
+  return (
+    <MenuButton
+      label={t('method.compare.export')}
+      items={[
+        { id: 'html', label: t('method.compare.asHtml') },
+        ...(canPrint ? [{ id: 'pdf', label: t('method.compare.asPdf') }] : []),
+      ]}
+      onAction={(format) => void save(format === 'pdf' ? 'pdf' : 'html')}
+    />
+  );
+}
+
 export function ComparisonScreen({ id }: { readonly id: string }): ReactElement {
   const { t, language } = useTexts();
   const runs = (useApp((state) => state.runs) ?? []).filter(({ comparison }) => comparison === id);
   const key = [language, ...runs.map((run) => `${run.id} ${run.state}`)].join();
   const { answer, failure } = useCallResult(async () => await api.comparisons.get({ id, language }), key, true);
+  const words = useRunMessages();
+  const dataset = runs.find((run) => run.dataset !== null)?.dataset;
   const live = runs.find(({ state }) => isLive(state));
   const { record } = useRunRecord(live?.id ?? null);
   const [isResuming, setResuming] = useState(false);
@@ -86,7 +108,13 @@ export function ComparisonScreen({ id }: { readonly id: string }): ReactElement 
       <PageHeader
         title={t('app.places.comparison')}
         breadcrumb={[{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }]}
-        actions={live ? <RunActions run={live} /> : resumeButton}
+        help={dataset ? words.data(dataset) : undefined}
+        actions={
+          <>
+            {answer?.view && <ExportMenu id={id} />}
+            {live ? <RunActions run={live} /> : resumeButton}
+          </>
+        }
       />
       {failure && <FailureNote failure={failure} />}
       {live && record && <RunStatusLine record={record} hidesAction />}

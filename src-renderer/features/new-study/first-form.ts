@@ -85,7 +85,6 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
     schema: form,
     model,
     shielded: isShielded,
-    hospitals: hospital && `${hospital.replaceAll(/[,;]/g, '')},`,
     feasibility: true,
     results: 'pooled',
     together: plan && decodePlan(plan).mode === 'rounds' ? 'rounds' : 'steps',
@@ -97,6 +96,8 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
     // The run's folder supplies the options without a field. An extractor has none to take over.
     like: federation === null || form !== undefined ? null : run,
     hidden: undefined,
+    // The next name belongs on a new line.
+    hospitals: hospital ? `${hospital}\n` : '',
     server: isOwnData ? '' : addressHere(offices),
   };
 }

@@ -39,6 +39,7 @@ import { changeDraft, datasetSource } from '../studies/joining-draft.ts';
 import { PlainTerms } from '../studies/plain-terms.tsx';
 import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
 import { firstForm, repeatedForm } from './first-form.ts';
+import { changeFormDraft, forgetFormDraft, useFormDraft } from './form-drafts.ts';
 import { AboutCard, HospitalsCard, LearnedCard, ProtectionCard, ServerCard } from './study-cards.tsx';
 import { HiddenOptionsCard } from './hidden-options-card.tsx';
 import { TermDifferences } from './term-differences.tsx';
@@ -79,6 +80,7 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
       first={earlier?.terms ? repeatedForm(earlier.terms, earlier, { offices, models, studies, today }) : first}
       earlier={earlier?.terms ?? null}
       dataset={card?.dataset}
+      address={formatPlace({ kind: 'new-study', from })}
     />
   );
 }
@@ -87,14 +89,16 @@ function NewStudy({
   first,
   dataset,
   earlier,
+  address,
 }: {
+  readonly address: string;
   /** The terms of the study that is repeated. */
   readonly earlier: StudyTerms | null;
   readonly first: StudyForm;
   readonly dataset: string | undefined;
 }): ReactElement {
   const { t, format, language } = useTexts();
-  const [changed, setChanged] = useState<Partial<StudyForm>>({});
+  const changed = useFormDraft(address);
   const [drafted, setDrafted] = useState<Extract<StudyDraft, { terms: unknown }> | null>(null);
   /** The problems that the office process found in addition to the form's own. Null until the user first asks for the terms. */
   const [found, setFound] = useState<readonly FormProblem[] | null>(null);
@@ -131,6 +135,11 @@ function NewStudy({
     const { id } = await api.office.make({ ...form, ...(passphrase !== undefined && { passphrase }) });
     if (dataset !== undefined) changeDraft(id, { source: datasetSource(dataset) });
     go({ kind: 'study', id, tab: null });
+    forgetFormDraft(address);
+  };
+  const startAgain = (): void => {
+    forgetFormDraft(address);
+    setFound(null);
   };
   const breadcrumb = [{ label: t('studies.title'), href: formatPlace({ kind: 'studies' }) }];
   const failed = failure && (
@@ -179,7 +188,7 @@ function NewStudy({
   const fields = {
     form,
     onChange: (change: Partial<StudyForm>): void => {
-      setChanged((before) => ({ ...before, ...change }));
+      changeFormDraft(address, change);
       setFound((before) => before && []);
     },
     errorOf: (field: FormProblem['field']): string | undefined =>
@@ -191,6 +200,7 @@ function NewStudy({
         title={t('app.places.new-study')}
         help={t(earlier ? 'question.repeatHelp' : 'newStudy.help')}
         breadcrumb={breadcrumb}
+        actions={changed && <Button onPress={startAgain}>{t('newStudy.startAgain')}</Button>}
       />
       {form.like === null ? null : (
         <Note tone="info" title={t('newStudy.like.title')}>

@@ -16,7 +16,8 @@ import {
   reasonText,
   specOf,
   taskSchema,
-  typedNames,
+  nameInList,
+  namesOnLines,
   whyRefused,
   isGenerative,
   type StudyForm,
@@ -176,10 +177,10 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
   const { t, format, language } = useTexts();
   const field = useField(props);
   const helpOf = (typed: string): string => {
-    const names = typedNames(typed);
+    const names = namesOnLines(typed);
     return names.length === 0
       ? t('newStudy.namesHelp')
-      : t('newStudy.names', { count: names.length, names: format.list(names) });
+      : t('newStudy.names', { count: names.length, names: format.list(names.map(nameInList)) });
   };
   const sizeField = (name: 'expectedRows' | 'expectedTokens', size: keyof typeof assumedSize) => (
     <NumberField
@@ -263,7 +264,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
   const isSplit = form.method.kind === 'split';
   const isUnattested = form.serving === 'unattested';
   const error = errorOf('epsilon');
-  const hospitals = Math.max(2, typedNames(form.hospitals).length);
+  const hospitals = Math.max(2, namesOnLines(form.hospitals).length);
   return (
     <Card title={t('newStudy.protection')}>
       <div className="stack loose">

@@ -1,16 +1,13 @@
 // The study office's commands on a study, shared by all controls that trigger them. Outcomes and failures are reported in toasts.
 
 import i18next from 'i18next';
-import type { OfficeRecord, OfficeAction } from '../../../src-main/contract/index.ts';
+import type { OfficeAction } from '../../../src-main/contract/index.ts';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
-import { withoutEntry } from '../../app/app-state.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
-import { appStore } from '../../app/use-app.ts';
-import { undoable } from '../frame/undoable.ts';
 import { showOpened } from '../studies/study-commands.ts';
 
 /** Lets the user pick a study's folder in the system's dialog, and opens that study. */
@@ -54,15 +51,6 @@ export async function renewPolicy(id: string, file: File): Promise<void> {
     await api.office.renewPolicy({ id, ticket });
   };
   if (await succeeds(renew())) toasts.show({ message: i18next.t('office.done.policy') });
-}
-
-export function removeOffice({ id, study, folderName }: OfficeRecord): void {
-  go({ kind: 'studies' });
-  appStore.setState(({ offices }) => ({ offices: withoutEntry(offices, id) }));
-  undoable({
-    message: i18next.t('common.removing', { name: study?.title ?? folderName }),
-    act: async () => await api.office.remove({ id }),
-  });
 }
 
 export async function tryAgain(id: string): Promise<void> {

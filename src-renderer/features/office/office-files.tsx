@@ -12,6 +12,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { save, serve, takePart } from './office-commands.ts';
 import { OfficePads } from './office-pads.tsx';
+import { isLocked } from './office-status.ts';
 
 const invitationSuffix = '.cloister-study';
 /** Returns the hospital that an invitation file is for, or null for the server operator's file. */
@@ -35,12 +36,16 @@ function UnusedFiles({ record }: { readonly record: OfficeRecord }): ReactElemen
   const { id, study, view, serving } = record;
   const own = useApp(({ studies }) => studies?.find(({ officeKey }) => officeKey === study?.officeKey)?.hospital);
   const joined = new Set(view?.hospitals.flatMap(({ hospital, state }) => (state === 'invited' ? [] : [hospital])));
+  // After training, only a hospital that was invited to validate the model can still join.
+  const awaited = new Set(view?.hospitals.flatMap(({ hospital, isAwaited }) => (isAwaited ? [hospital] : [])));
   const files = record.files.filter((file) => {
     const hospital = hospitalOf(file);
     // In a study with pads, the operator gets this file in a folder with the server's sides.
-    return hospital === null ? serving === null && view === null && !study?.padSizes : !joined.has(hospital);
+    if (hospital === null) return serving === null && view === null && !study?.padSizes;
+    return view?.state === 'finished' ? awaited.has(hospital) && !joined.has(hospital) : !joined.has(hospital);
   });
-  if (study === null || files.length === 0) return null;
+  // While the key is locked, it is unknown which files have been used.
+  if (study === null || isLocked(record) || files.length === 0) return null;
   return (
     <Card
       title={t('office.files.title')}

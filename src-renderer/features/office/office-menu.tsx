@@ -8,11 +8,12 @@ import { Dialog } from '../../components/dialog.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { give, removeOffice, renewPolicy, save } from './office-commands.ts';
+import { give, renewPolicy, save } from './office-commands.ts';
 import { PassphraseDialog } from './office-passphrase.tsx';
 import { isLocked } from './office-status.ts';
+import { RemoveOfficeDialog } from './removed-offices.tsx';
 
-type Asked = 'end' | 'wait' | 'passphrase' | null;
+type Asked = 'end' | 'wait' | 'passphrase' | 'remove' | null;
 
 export function OfficeMenu({ record }: { readonly record: OfficeRecord }): ReactElement {
   const { t } = useTexts();
@@ -28,7 +29,7 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
     else if (action === 'policy') policy.current?.click();
     else if (action === 'pause') void give(id, { kind: 'pause' });
     else if (action === 'results') void save(id, 'results');
-    else removeOffice(record);
+    else setAsked('remove');
   };
   return (
     <>
@@ -70,6 +71,7 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
       />
       {asked === 'end' ? <EndDialog record={record} onClose={() => setAsked(null)} /> : null}
       {asked === 'wait' ? <WaitDialog record={record} onClose={() => setAsked(null)} /> : null}
+      {asked === 'remove' ? <RemoveOfficeDialog record={record} onClose={() => setAsked(null)} /> : null}
       {asked === 'passphrase' ? <PassphraseDialog record={record} onClose={() => setAsked(null)} /> : null}
     </>
   );

@@ -1,6 +1,6 @@
 // The forms that unlock the study office's key, and that set, change or remove its passphrase.
 
-import { useState, type ReactElement } from 'react';
+import { useId, useState, type ReactElement } from 'react';
 import type { OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
@@ -55,6 +55,7 @@ export function PassphraseDialog({ record: { id, study }, onClose }: DialogProps
   const { t } = useTexts();
   const { fields, take } = useNewPassphrase();
   const [isPending, setPending] = useState(false);
+  const formId = useId();
   const protect = async (passphrase: string | null): Promise<void> => {
     setPending(true);
     const isDone = await succeeds(api.office.protect({ id, passphrase }));
@@ -75,16 +76,16 @@ export function PassphraseDialog({ record: { id, study }, onClose }: DialogProps
         <>
           {study?.hasPassphrase && <Button onPress={() => void protect(null)}>{t('office.passphrase.remove')}</Button>}
           <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" isPending={isPending} onPress={save}>
+          <Button variant="primary" type="submit" form={formId} isPending={isPending}>
             {t('office.passphrase.set')}
           </Button>
         </>
       }
     >
-      <div className="stack loose">
+      <Form id={formId} className="stack loose" onSubmit={save}>
         <p>{t('office.passphrase.text')}</p>
         {fields}
-      </div>
+      </Form>
     </Dialog>
   );
 }

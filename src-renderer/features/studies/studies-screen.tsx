@@ -19,6 +19,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { ConsentsCard } from '../governance/consents-card.tsx';
 import { openOffice } from '../office/office-commands.ts';
+import { RemovedOffices } from '../office/removed-offices.tsx';
 import { StudiesTable } from '../study-page/studies-table.tsx';
 import { chooseInvitation, openInvitation, useInvitationFailure } from './study-commands.ts';
 import { Unread } from '../frame/unread.tsx';
@@ -60,6 +61,7 @@ export function StudiesScreen(): ReactElement {
               <StudiesTable studies={all} />
             </Card>
           )}
+          <RemovedOffices />
           <InvitationPick />
           <ConsentsCard />
         </>

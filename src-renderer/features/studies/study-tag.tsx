@@ -25,7 +25,6 @@ const tones: Readonly<Partial<Record<ReturnType<typeof stateKey>, TagTone>>> = {
   'office.states.offline': 'caution',
   'office.states.stopped': 'caution',
   'office.states.paused': 'caution',
-  'office.states.locked': 'caution',
   'office.states.failed': 'danger',
 };
 

@@ -10,12 +10,14 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { Select } from '../../components/select.tsx';
 import type { VerdictKind } from '../../components/verdict-shape.tsx';
 import { go } from '../../app/places.ts';
-import { chosenStudy } from '../../app/study-facts.ts';
+import { chosenStudy, isTakingPart } from '../../app/study-facts.ts';
+import { allStudies, type StudyRoles } from '../../app/study-roles.ts';
 import { useApp, useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { RunPanel, TamperedStatus } from '../live/run-panel.tsx';
 import { WhoSees } from '../privacy/who-sees.tsx';
 import { checkServer, saveEvidence } from '../studies/study-commands.ts';
+import { OfficeConnection } from './office-connection.tsx';
 import { classOf, factLines, kindOf, openSteps, provedSteps, type ProofClass } from './server-chain.ts';
 import { ServerRefused } from './server-refused.tsx';
 import { TrustHead } from './trust-head.tsx';
@@ -28,8 +30,10 @@ export function ServerTab(): ReactElement {
   const simulation = useApp(({ runs }) => runs?.find(({ kind }) => kind === 'simulate')?.id);
   const agreed = studies.filter(({ agreement }) => agreement !== null);
   const [chosenId, setChosenId] = useState<string | null>(null);
-  const study = chosenStudy(agreed, chosenId);
-  if (study === null)
+  const offices = useApp((state) => state.offices);
+  const all = allStudies(agreed, offices).filter(({ terms }) => terms !== null);
+  const shown = all.find(({ id }) => id === chosenId) ?? mostRelevant(all);
+  if (shown === undefined)
     return (
       <div className="page">
         {simulation !== undefined && <LatestSimulation id={simulation} />}
@@ -45,18 +49,33 @@ export function ServerTab(): ReactElement {
     );
   return (
     <div className="page">
-      {agreed.length < 2 ? null : (
+      {all.length < 2 ? null : (
         <Select
           label={t('common.study')}
-          options={agreed.map(({ id, terms }) => ({ id, label: terms.title }))}
-          value={study.id}
+          options={all.map(({ id, title }) => ({ id, label: title }))}
+          value={shown.id}
           onChange={setChosenId}
         />
       )}
-      <ServerOf study={study} />
-      <WhoSees study={study} />
+      {shown.study ? (
+        <>
+          <ServerOf study={shown.study} />
+          <WhoSees study={shown.study} />
+        </>
+      ) : (
+        shown.office && <OfficeConnection record={shown.office} />
+      )}
     </div>
   );
+}
+
+/** Prefers a study that is under way, first as a hospital and then as the study office. */
+function mostRelevant(all: readonly StudyRoles[]): StudyRoles | undefined {
+  const joined = all.flatMap(({ study }) => study ?? []);
+  const chosen = chosenStudy(joined, null);
+  const asHospital = all.find(({ id }) => id === chosen?.id);
+  if (chosen !== null && isTakingPart(chosen)) return asHospital;
+  return all.find(({ office }) => office !== null && office.state !== 'over') ?? asHospital ?? all[0];
 }
 
 const shapes: Readonly<Record<ProofClass, VerdictKind>> = {

@@ -28,6 +28,7 @@ import { newStudy } from './new-study.ts';
 import { office } from './office.ts';
 import { paper } from './paper.ts';
 import { privacy } from './privacy.ts';
+import { removedOffices } from './removed-offices.ts';
 import { results } from './results.ts';
 import { review } from './review.ts';
 import { runs } from './runs.ts';
@@ -71,6 +72,7 @@ export const de = {
   office,
   paper,
   privacy,
+  removedOffices,
   results,
   review,
   runs,

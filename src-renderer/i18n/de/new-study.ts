@@ -97,6 +97,7 @@ export const newStudy: Texts<typeof english> = {
   expectedRowsHelp: 'Zur Schätzung von Dauer und Datenverkehr. Ohne Angabe: {{assumed}}.',
   expectedTokensHelp: 'Etwa 1,5 je englischem Wort, im Deutschen mehr. Ohne Angabe: {{assumed}}.',
   maxTokensHelp: 'Leer lassen, um Texte vollständig zu lesen.',
+  startAgain: 'Formular zurücksetzen',
   namesHelp: 'Ein Name je Zeile, etwa Universitätsklinikum Köln.',
   names_one: '{{count}} Krankenhaus: {{names}}',
   names_other: '{{count}} Krankenhäuser: {{names}}',

@@ -5,7 +5,7 @@ import type { Texts } from '../texts.ts';
 
 export const server: Texts<typeof english> = {
   headline: 'Es ist kein Studienserver eingerichtet. Eine Simulation startet ihren eigenen auf diesem Computer.',
-  text: 'Öffnen Sie die Einladung zu einer Studie, um einen Server einzurichten. Bis dahin verbindet sich Cloister mit keinem Studienserver.',
+  text: 'Cloister verbindet sich erst mit einem Studienserver, wenn Sie einer Studie beitreten oder eine erstellen.',
   studies: 'Zu den Studien',
   again: 'Erneut prüfen',
   save: 'Nachweis speichern …',
@@ -19,6 +19,28 @@ export const server: Texts<typeof english> = {
       'Der Schlüssel des Servers liegt im Sicherheitschip einer Maschine, die Sie eingetragen haben. Ihr Betreiber kann ihren Speicher trotzdem lesen.',
     simulated: 'Simuliert. Der Server ist nicht attestiert.',
     transparency: 'Die Software steht in einem öffentlichen Transparenzprotokoll. Die Hardware ist nicht attestiert.',
+  },
+  office: {
+    states: {
+      connecting: 'Dieser Computer verbindet sich als Studienleitung mit dem Server von {{title}}.',
+      connected: 'Dieser Computer ist als Studienleitung mit dem Server von {{title}} verbunden.',
+      offline: 'Der Server von {{title}} antwortet nicht. Dieser Computer versucht weiter, sich zu verbinden.',
+      stopped: 'Sie haben die Verbindung zum Server von {{title}} getrennt.',
+      failed: 'Dieser Computer ist nicht mit dem Server von {{title}} verbunden.',
+      over: '{{title}} ist beendet. Dieser Computer verbindet sich daher nicht mehr mit dem Server.',
+    },
+    checks: {
+      attested: 'Bei jeder Verbindung muss der Server die Attestierung nach der Richtlinie der Studie bestehen.',
+      unattested:
+        'Der Server ist nicht attestiert. Bei jeder Verbindung muss er den in den Bedingungen genannten Schlüssel nachweisen. Über seine Hardware und Software sagt das nichts aus.',
+      simulated: 'Simuliert. Der Server ist nicht attestiert.',
+    },
+    open: 'Studie anzeigen',
+    sends: 'Dieser Computer sendet',
+    sent: 'Anfragen nach dem Stand und den Modellen der Studie sowie Ihre Entscheidungen, etwa eine Pause. Er sendet keine Patientendaten.',
+    receives: 'Dieser Computer empfängt',
+    received:
+      'den Stand der Studie sowie die Ergebnisse und Modelle, die der Studienleitung nach den Bedingungen zustehen.',
   },
   unattested: {
     headline: 'Hardware und Software des Servers sind nicht geprüft.',

@@ -29,6 +29,7 @@ import { newStudy } from './new-study.ts';
 import { office } from './office.ts';
 import { paper } from './paper.ts';
 import { privacy } from './privacy.ts';
+import { removedOffices } from './removed-offices.ts';
 import { results } from './results.ts';
 import { review } from './review.ts';
 import { runs } from './runs.ts';
@@ -72,6 +73,7 @@ export const en = {
   office,
   paper,
   privacy,
+  removedOffices,
   results,
   review,
   runs,

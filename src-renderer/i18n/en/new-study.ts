@@ -95,6 +95,7 @@ export const newStudy = defineTexts({
   expectedRowsHelp: 'For estimating time and traffic. If empty, {{assumed}} are assumed.',
   expectedTokensHelp: 'About 1.5 per English word. If empty, {{assumed}} are assumed.',
   maxTokensHelp: 'Leave empty to read texts in full.',
+  startAgain: 'Reset form',
   namesHelp: 'One name per line, such as St. Mary’s Hospital.',
   names_one: '{{count}} hospital: {{names}}',
   names_other: '{{count}} hospitals: {{names}}',

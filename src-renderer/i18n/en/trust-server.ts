@@ -4,7 +4,7 @@ import { defineTexts } from '../texts.ts';
 
 export const server = defineTexts({
   headline: 'No study server is set up. A simulation runs its own on this computer.',
-  text: 'Open a study invitation to set up a server. Until then, Cloister connects to no study server.',
+  text: 'Cloister connects to a study server only after you join or create a study.',
   studies: 'Go to Studies',
   again: 'Check again',
   save: 'Save evidence…',
@@ -18,6 +18,27 @@ export const server = defineTexts({
       'The server’s key is in the security chip of a machine you enrolled. Its operator can still read its memory.',
     simulated: 'Simulated. The server is not attested.',
     transparency: 'The software is in a public transparency log. The hardware is not attested.',
+  },
+  office: {
+    states: {
+      connecting: 'This computer is connecting to the server of {{title}} as its study office.',
+      connected: 'This computer is connected to the server of {{title}} as its study office.',
+      offline: 'The server of {{title}} is not responding. This computer keeps trying to connect.',
+      stopped: 'You disconnected from the server of {{title}}.',
+      failed: 'This computer is not connected to the server of {{title}}.',
+      over: '{{title}} has ended, so this computer no longer connects to its server.',
+    },
+    checks: {
+      attested: 'At each connection, the server must pass attestation under the study’s policy.',
+      unattested:
+        'The server is not attested. At each connection it must show the key named in the terms, which proves nothing about its hardware or software.',
+      simulated: 'Simulated. The server is not attested.',
+    },
+    open: 'View study',
+    sends: 'This computer sends',
+    sent: 'requests for the study’s status and models, and your decisions, such as a pause. It sends no patient data.',
+    receives: 'This computer receives',
+    received: 'the study’s status, and the results and models that the terms give to the study office.',
   },
   unattested: {
     headline: 'The server’s hardware and software are not verified.',

@@ -25,11 +25,11 @@ it.each<[Partial<StudyForm>, string]>([
   [{ method: split, epsilon: 3 }, 'epsilon combination dpGradients'],
   [{ channel: 'pad', task: 'fields', extracted: { form: surgeryForm } }, 'channel combination linearNeedsSums'],
   [{ licence: '' }, 'licence missing '],
-  [{ hospitals: 'ash, birch, ???' }, 'hospitals badName ???'],
-  [{ hospitals: 'ash, birch, a\u202Eb' }, 'hospitals hiddenCharacter a<U+202E>b'],
+  [{ hospitals: 'ash\nbirch\n???' }, 'hospitals badName ???'],
+  [{ hospitals: 'ash\nbirch\na\u202Eb' }, 'hospitals hiddenCharacter a<U+202E>b'],
   [{ hospitals: 'St Anna\nSt. Anna\nash' }, 'hospitals namesAlike St. Anna'],
   [{ hospitals: 'ash' }, 'hospitals fewHospitals '],
-  [{ hospitals: 'ash, birch' }, 'hospitals combination secureNeedsThree'],
+  [{ hospitals: 'ash\nbirch' }, 'hospitals combination secureNeedsThree'],
   [{ validators: 'Köln', results: 'pooled' }, 'validators nameTwice Köln'],
   [{ validators: 'elm' }, 'results needsResults '],
   [{ compareAlone: true, results: 'pooled', epsilon: 8 }, 'results combination dpLocalOnly'],
@@ -39,7 +39,7 @@ it.each<[Partial<StudyForm>, string]>([
   [{ server: 'wss://here:7443' }, 'server plainAddress '],
   [{ serving: 'attested' }, 'policy noPolicy '],
   [
-    { serving: 'unattested', secureAggregation: false, hospitals: 'ash, birch' },
+    { serving: 'unattested', secureAggregation: false, hospitals: 'ash\nbirch' },
     'hospitals combination unattestedHospitals',
   ],
   [{ serving: 'unattested', validators: 'elm', results: 'pooled' }, 'validators combination unattestedValidators'],
@@ -65,8 +65,22 @@ it('plans the same study as the equivalent command', async () => {
   );
 });
 
+it('keeps a name with a comma whole, in the form and on the command line', async () => {
+  const form = studyForm({ hospitals: 'St. Mary’s Hospital, Leeds\nBirch\nCedar', validators: 'Elm, York' });
+  const flags = flagsOfForm({ ...form, results: 'pooled' });
+  const planned = async (typed: object) => await planStudy({ ...flags, ...typed }, fakeContext(), ['a', 'b']);
+  const { choices } = await planned({});
+  expect(choices).toMatchObject({
+    hospitals: ['st-marys-hospital-leeds', 'birch', 'cedar'],
+    names: { 'st-marys-hospital-leeds': 'St. Mary’s Hospital, Leeds', 'elm-york': 'Elm, York' },
+  });
+  const withSemicolons = { hospitals: 'St. Mary’s Hospital, Leeds; Birch; Cedar', validators: 'Elm, York;' };
+  expect((await planned(withSemicolons)).choices).toEqual(choices);
+  await expect(planned({ hospitals: 'St. Mary’s Hospital, Leeds,Birch,Cedar' })).rejects.toThrow(/with semicolons/);
+});
+
 it('leaves the hidden settings of federated training out of a split study', async () => {
-  const form = studyForm({ method: split, adapter: 'lora', channel: 'pad', hospitals: 'ash, birch' });
+  const form = studyForm({ method: split, adapter: 'lora', channel: 'pad', hospitals: 'ash\nbirch' });
   expect(problemsOfForm(form)).toEqual([]);
   const { choices } = await planStudy(flagsOfForm(form), fakeContext(), ['a', 'b']);
   expect(choices).toMatchObject({ channel: 'pad', recipe: { split: { cut: 2 }, sparse: { ratio: 0.5 } } });

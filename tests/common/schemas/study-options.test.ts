@@ -231,7 +231,7 @@ describe('a hidden option', () => {
   const split = { kind: 'split', cut: null, spf: null } as const;
   const conflicts: [Flags, Partial<StudyForm>, string[]][] = [
     [{ epsilon: '3', delta: '0.001', together: 'steps' }, { epsilon: null }, ['delta']],
-    [{ minimum: '5', closed: true }, { hospitals: 'ash, birch, cedar' }, ['minimum']],
+    [{ minimum: '5', closed: true }, { hospitals: 'ash\nbirch\ncedar' }, ['minimum']],
     [{ minimum: '4', words: false }, { serving: 'unattested' }, ['minimum']],
     [{ minimum: '1' }, { serving: 'attested' }, ['minimum']],
     [{ dora: true, seed: '2' }, { adapter: 'prefix' }, ['dora']],

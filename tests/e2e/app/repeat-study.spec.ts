@@ -33,13 +33,13 @@ test(
         await expect(page.getByRole('checkbox', { name: 'δ of differential privacy: 0.0000001' })).toBeChecked();
 
         const hospitals = page.getByLabel('Training hospitals', { exact: true });
-        await hospitals.fill('ash, birch, cedar');
+        await hospitals.fill('ash\nbirch\ncedar');
         await expect(page.getByRole('checkbox', { name: 'contributing hospitals: 4' })).not.toBeChecked();
         await page.getByText('Seed: 7').click();
         await press('Review terms');
         await expect(page.getByText(/^Before: .*Seed 7/)).toBeVisible();
         await press('Back to form');
-        await hospitals.fill('ash, birch, cedar, elm, oak');
+        await hospitals.fill('ash\nbirch\ncedar\nelm\noak');
         await page.getByText('Seed: 7').click();
 
         await press('Review terms');

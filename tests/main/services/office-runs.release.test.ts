@@ -71,6 +71,10 @@ it('shows a study’s status, invites hospitals, continues without one, and keep
   await expect.poll(async () => (await shown())?.state).toBe('over');
   await office.remove({ id });
   expect([await office.list(), await knownOffices(home)]).toEqual([[], []]);
+  expect(await office.listRemoved()).toMatchObject([{ id }]);
+  await office.restore({ id });
+  await expect.poll(async () => (await shown())?.state).toBe('over');
+  expect(await office.listRemoved()).toEqual([]);
 });
 
 it('creates a study from the form, and runs its server whenever the app is open', async () => {

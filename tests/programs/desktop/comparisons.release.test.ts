@@ -47,6 +47,7 @@ it('runs the methods in turn, continues after a restart, and never pairs differe
     'Methode 1, P-Tuning v2: Server (Updates)',
     'Methode 2, LoRA: Server (Texte), Beschleuniger',
   ]);
+  expect((await api.comparisons.report({ id, language: 'de' })).html).toMatch(/lang="de".*<svg.*Daten: \S/s);
 
   // Two methods are repeated. The file changes once the first has read it.
   for (const { run } of [...methods.slice(1, 2), ...methods.slice(3)]) await api.runs.remove({ id: run ?? '' });

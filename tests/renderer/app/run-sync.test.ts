@@ -153,6 +153,8 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       unlock: nothing,
       protect: nothing,
       tryAgain: nothing,
+      listRemoved: () => [],
+      restore: () => other('office.restore'),
       remove: nothing,
     },
     data: { list: () => [] },

@@ -351,6 +351,8 @@ export function appDouble(state: AppState): AppDouble & {
       unlock: () => {},
       protect: () => {},
       tryAgain: () => {},
+      listRemoved: () => [],
+      restore: ({ id }) => officeOf(id),
       remove: ({ id }) => {
         state.offices = state.offices.filter((record_) => record_.id !== id);
         emit('office.removed', { id });

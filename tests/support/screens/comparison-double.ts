@@ -34,6 +34,12 @@ export const comparisonDouble: Handlers<AppContract>['comparisons'] = {
   }),
   start: () => ({ id: comparisonId }),
   resume: ({ id }) => ({ id }),
+  report: () => ({ html: '' }),
+  exportReport: ({ format }) => ({
+    folderName: 'exports',
+    fileName: `SIMULATED-comparison.${format}`,
+    checkedAccuracy: null,
+  }),
   get: ({ language }) => {
     const { plan } = expectDefined(
       simulateEvents().find((event) => event.kind === 'started'),

@@ -215,6 +215,7 @@ export const officeScenarios: readonly Scenario[] = [
       return withOffice({ view: { ...view, deadline: null, hospitals, shortage } });
     },
   },
+  { name: 'office-trust', place: '#/trust/server', state: () => withOffice() },
   { name: 'office-list', place: '#/studies', state: () => withOffice() },
   {
     name: 'office-offline',

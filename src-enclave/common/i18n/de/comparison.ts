@@ -2,6 +2,7 @@
 
 export const comparison = {
   title: 'Vergleich der Methoden',
+  page: { heading: 'SIMULIERTE Ergebnisse', chart: 'Diagramm' },
   methods: {
     local: 'Jedes Krankenhaus allein',
     plain: 'Einfach föderiert, LoRA',
@@ -37,7 +38,7 @@ export const comparison = {
   estimate: 'Auf diesem Computer dauert das zwischen {{least}} und {{most}}.',
   spendsEpsilon: 'Jede Methode ist ein eigenes Training und verbraucht ihr eigenes ε.',
   notes: {
-    data: 'Simulierte Krankenhäuser: {{hospitals}}. Trainingszeilen: {{train}}. Testzeilen, für alle Methoden dieselben: {{test}}. Basismodell: {{model}}.',
+    data: 'Daten: {{data}}. Simulierte Krankenhäuser: {{hospitals}}. Trainingszeilen: {{train}}. Testzeilen, für alle Methoden dieselben: {{test}}. Basismodell: {{model}}.',
     skewed:
       'Die Daten der Krankenhäuser unterscheiden sich. Das senkt das Ergebnis des alleinigen Trainings, weil jedes auf den Zeilen aller getestet wird.',
     perplexity: 'Eine niedrigere Perplexität ist besser. Sie zeigt nicht, ob erzeugter Text wahr ist.',

@@ -2,7 +2,7 @@
 // `checkCauses`, and `fix` holds the remedies under the same names.
 
 const unasked = {
-  'no-server': 'Dieses Krankenhaus nimmt an keiner Studie teil, daher gibt es keinen Server zu prüfen.',
+  'no-server': 'Auf diesem Computer läuft keine Studie, daher gibt es keinen Server zu prüfen.',
   'studies-unread': 'Die Studien dieses Krankenhauses ließen sich nicht lesen, daher wurde kein Server kontaktiert.',
   'server-address': 'Die Serveradresse einer Studie ist ungültig, daher wurde dieser Server nicht kontaktiert.',
   broken: 'Diese Prüfung konnte nicht ausgeführt werden ({{code}}).',

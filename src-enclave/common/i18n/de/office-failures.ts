@@ -41,6 +41,8 @@ export const officeFailures = {
     'Der Name „{{what}}“ muss einen Buchstaben oder eine Ziffer enthalten und darf höchstens {{limit}} Zeichen haben.',
   hospitalNameHidden:
     'Der Name „{{what}}“ enthält ein unsichtbares Zeichen oder ein Steuerzeichen. Geben Sie den Namen erneut ein.',
+  hospitalListAmbiguous:
+    'Es ist unklar, welche Kommas in „{{list}}“ Krankenhäuser trennen. Trennen Sie sie mit Semikolons, etwa „St. Marien, Köln; Nordklinik“.',
   hospitalNameTwice: 'Das Krankenhaus „{{what}}“ ist doppelt aufgeführt. Nennen Sie jedes Krankenhaus nur einmal.',
   hospitalNamesAlike:
     'Die Namen „{{other}}“ und „{{what}}“ sind zu ähnlich, um sie zu unterscheiden. Ergänzen Sie bei einem den Ort.',

@@ -2,6 +2,7 @@
 
 export const comparison = {
   title: 'Comparison of methods',
+  page: { heading: 'SIMULATED results', chart: 'Chart' },
   methods: {
     local: 'Each hospital alone',
     plain: 'Plain federated, LoRA',
@@ -37,7 +38,7 @@ export const comparison = {
   estimate: 'On this computer, this takes between {{least}} and {{most}}.',
   spendsEpsilon: 'Each method is a training of its own, and spends its own ε.',
   notes: {
-    data: 'Simulated hospitals: {{hospitals}}. Training rows: {{train}}. Test rows, the same for all methods: {{test}}. Base model: {{model}}.',
+    data: 'Data: {{data}}. Simulated hospitals: {{hospitals}}. Training rows: {{train}}. Test rows, the same for all methods: {{test}}. Base model: {{model}}.',
     skewed:
       'The hospitals’ data differ, which lowers the score of training alone, because each is tested on the rows of all.',
     perplexity: 'A lower perplexity is better. It does not show whether generated text is true.',

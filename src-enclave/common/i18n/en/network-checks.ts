@@ -3,7 +3,7 @@
 // and {{status}} is an HTTP status.
 
 const unasked = {
-  'no-server': 'This hospital has not joined a study, so there is no server to check.',
+  'no-server': 'No study is under way on this computer, so there is no server to check.',
   'studies-unread': 'This hospital’s studies could not be read, so no server was contacted.',
   'server-address': 'A study’s server address is invalid, so that server was not contacted.',
   broken: 'This check could not be run ({{code}}).',

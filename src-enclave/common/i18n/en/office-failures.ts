@@ -54,6 +54,8 @@ export const officeFailures = {
   hospitalNameInvalid:
     'The hospital name “{{what}}” must contain a letter or digit, and have at most {{limit}} characters.',
   hospitalNameHidden: 'The hospital name “{{what}}” contains an invisible or control character. Type the name again.',
+  hospitalListAmbiguous:
+    'It is unclear which commas in “{{list}}” separate hospitals. Separate them with semicolons, as in “St. Mary’s Hospital, Leeds; North Clinic”.',
   hospitalNameTwice: 'The hospital “{{what}}” is listed twice. List each hospital once.',
   hospitalNamesAlike:
     'The hospital names “{{other}}” and “{{what}}” are too similar to tell apart. Add the town to one of them.',

@@ -3,10 +3,11 @@
 import { builtInLicence, generalModel, isBuiltInModel } from '../../options/built-in-models.ts';
 import { hasFields } from '../tasks/index.ts';
 import { hiddenOptionsOf } from './hidden-options.ts';
+import { splitNames } from './name-lists.ts';
 import { optionsOfFields, type StudyForm } from './study-form.ts';
 import type { StudyOptions } from './study-options.ts';
 
-const onLines = (names = ''): string => names.replaceAll(',', '\n');
+const onLines = (names = ''): string => splitNames(names).join('\n');
 
 /** Returns a form without a server address. Each option goes into its field, or else into `hidden`. */
 export function formOfOptions(options: StudyOptions): StudyForm {

@@ -2,6 +2,7 @@
 // option applies only while it fits them, and applies again if the user undoes the change.
 
 import { z } from 'zod';
+import { splitNames } from './name-lists.ts';
 import { refusalsOf } from '../../options/combinations/refusals.ts';
 import type { Choices } from '../../options/combinations/settings.ts';
 import {
@@ -97,7 +98,7 @@ export function hiddenOptionsOf(options: StudyOptions, fields: StudyOptions): Hi
   };
 }
 
-const countOf = (names = ''): number => (names === '' ? 0 : names.split(',').length);
+const countOf = (names = ''): number => splitNames(names).length;
 
 /** States the options as choices that the table of combinations can check. */
 export function choicesOfOptions({ shielded, cut, ...options }: StudyOptions): Choices {

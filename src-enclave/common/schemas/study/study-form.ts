@@ -15,7 +15,8 @@ import { expectedSizeSchema, isServerAddress, termsSchema } from './study.ts';
 import { targetSensitivitySchema } from '../results/decision.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
-import { nameProblem, tidyName } from './real-names.ts';
+import { joinNames, namesOnLines } from './name-lists.ts';
+import { nameProblem } from './real-names.ts';
 import { recommendedEpsilon } from './unattested.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
 import { maxQuestionLength } from '../../options/reading.ts';
@@ -65,7 +66,7 @@ export const studyFormSchema = z.strictObject({
   channel: termsSchema.shape.channel,
   /** The token limit for texts. Null reads them in full. */
   maxTokens: z.int().min(8).nullable(),
-  /** The hospital names as typed, separated by commas, semicolons or line breaks. */
+  /** The hospital names as typed, one on each line. */
   hospitals: z.string().max(100_000),
   /** The names of the hospitals that only validate the model, in the same format. */
   validators: z.string().max(100_000),
@@ -131,12 +132,6 @@ export const studyDraftSchema = z.union([
 ]);
 export type StudyDraft = z.infer<typeof studyDraftSchema>;
 
-export const typedNames = (typed: string): readonly string[] =>
-  typed
-    .split(/[,;\n]/)
-    .map((name) => tidyName(name))
-    .filter((name) => name !== '');
-
 export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =>
   (isGenerative(task) || hasFields(task) ? [] : labels)
     .map(({ name, meaning }) => ({ name: name.trim(), meaning: meaning.trim() }))
@@ -174,8 +169,8 @@ export function optionsOfFields(form: StudyForm): FieldOptions {
     shielded: method.kind === 'shielded' || undefined,
     channel: unlessDefault(form.channel, 'keystream'),
     maxTokens: form.maxTokens ?? undefined,
-    hospitals: typedNames(form.hospitals).join(','),
-    validators: unlessBlank(typedNames(form.validators).join(',')),
+    hospitals: joinNames(namesOnLines(form.hospitals)),
+    validators: joinNames(namesOnLines(form.validators)) || undefined,
     expectedRows: form.expectedRows,
     expectedTokens: form.expectedTokens,
     feasibility: form.feasibility || undefined,
@@ -238,8 +233,8 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   const labels = labelsOfForm(form);
   const names = labels.map(({ name }) => name);
   const spelling = new LabelSpelling();
-  const hospitals = typedNames(form.hospitals);
-  const validators = typedNames(form.validators);
+  const hospitals = namesOnLines(form.hospitals);
+  const validators = namesOnLines(form.validators);
   const wrong = nameProblem([...hospitals, ...validators]);
   const wrongIn = wrong && (wrong.at < hospitals.length ? 'hospitals' : 'validators');
   const server = form.server.trim();

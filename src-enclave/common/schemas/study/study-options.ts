@@ -6,6 +6,7 @@ import { defaultHyperparameters, defaultTargets, defaultVirtualTokens } from '..
 import type { ChosenIn } from '../../options/option-schemas.ts';
 import { isReadWhole, linearForm, type Reading } from '../../options/reading.ts';
 import { adapterOptions, federationOptions, trainingOptions } from '../../options/table.ts';
+import { joinNames } from './name-lists.ts';
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import {
   aggregationNames,
@@ -182,7 +183,7 @@ function deadlineOf({ deadlineSeconds, deadlineFactor, mode }: DecodedTerms): st
 export function optionsOfTerms(stored: StudyTerms): OptionValues {
   const terms = decodeTerms(stored);
   const { recipe, mode, model, counts, privacy, isSecure, unattested } = terms;
-  const names = (ids?: readonly string[]) => ids?.map((id) => hospitalNameIn(terms, id)).join(',');
+  const names = (ids?: readonly string[]) => ids && joinNames(ids.map((id) => hospitalNameIn(terms, id)));
   const { aggregate, secureAggregation } = optionsOfAggregation(terms.aggregation);
   const isRuleImplied = mode === 'split' || (unattested && aggregate === aggregationNames(plainMean));
   const protections = { isSecure, isUnattested: unattested !== undefined, isPrivate: privacy !== undefined };

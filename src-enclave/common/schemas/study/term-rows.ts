@@ -32,6 +32,7 @@ import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
 import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts';
+import { nameInList } from './name-lists.ts';
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../../i18n/form-messages.ts';
@@ -47,7 +48,8 @@ type Rows = readonly (readonly [TermRow['topic'], Argument])[];
 
 type Reader = Partial<Pick<InvitationBody, 'hospital' | 'validates'>>;
 
-const namesOf = (terms: StudyTerms, ids: readonly string[]): string[] => ids.map((id) => hospitalNameIn(terms, id));
+const namesOf = (terms: StudyTerms, ids: readonly string[]): string[] =>
+  ids.map((id) => nameInList(hospitalNameIn(terms, id)));
 
 /** The topics that also apply to a hospital that only validates. */
 const validatorTopics: ReadonlySet<TermRow['topic']> = new Set([

@@ -4,7 +4,8 @@
 import { randomUUID } from 'node:crypto';
 import { failureFromRecord } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import type { ComparisonSource } from '../../../common/ipc/comparison-calls.ts';
+import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
+import type { ComparisonSource, ComparisonView } from '../../../common/ipc/comparison-calls.ts';
 import type { Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import { simulationChoiceSchema } from '../../../common/ipc/run-calls.ts';
@@ -18,7 +19,7 @@ import {
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunSummary } from '../../../common/schemas/results/run-record.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
-import { comparisonView } from '../../../reports/comparison/comparison-view.ts';
+import { comparisonPage, comparisonView } from '../../../reports/comparison/comparison-view.ts';
 import { methodResults } from '../../../reports/comparison/method-results.ts';
 import { planComparison, stopsComparison, type ComparisonPlan } from '../../../workflows/simulation/plan-comparison.ts';
 import { sanitiseFailure } from '../../support/sanitise-errors.ts';
@@ -106,6 +107,16 @@ export function createComparisons({ runs, files, optionsFor, openDataset, expect
       await (next.run ? runs().resume(next.run.id) : runs().start(choiceFor(runOfMethod(next.method), comparison)));
   }
 
+  /** Returns null until plain training has finished. */
+  async function viewOf(id: string, language: ResultLanguage): Promise<ComparisonView | null> {
+    const { comparison, methods } = find(id);
+    const events = new Map<ComparedMethod, readonly RunEvent[]>();
+    for (const { method, run } of methods)
+      if (run?.state === 'finished') events.set(method, await files.events(run.id));
+    const results = methodResults(comparison.methods, events);
+    return results && comparisonView(results, language);
+  }
+
   const handlers: Handlers<EnclaveContract>['comparisons'] = {
     plan: async (source) => {
       const settings = settingsOf(source);
@@ -126,16 +137,14 @@ export function createComparisons({ runs, files, optionsFor, openDataset, expect
       await proceed(find(id));
       return { id };
     },
-    get: async ({ id, language }) => {
-      const { comparison, methods } = find(id);
-      const events = new Map<ComparedMethod, readonly RunEvent[]>();
-      for (const { method, run } of methods)
-        if (run?.state === 'finished') events.set(method, await files.events(run.id));
-      const results = methodResults(comparison.methods, events);
-      return {
-        methods: methods.map(({ method, run }) => ({ method, run: run?.id ?? null })),
-        view: results && comparisonView(results, language),
-      };
+    get: async ({ id, language }) => ({
+      methods: find(id).methods.map(({ method, run }) => ({ method, run: run?.id ?? null })),
+      view: await viewOf(id, language),
+    }),
+    report: async ({ id, language }) => {
+      const view = await viewOf(id, language);
+      if (view === null) throw failureFor('run-missing', 'runGone');
+      return { html: comparisonPage(view, language) };
     },
   };
 
