@@ -29,6 +29,8 @@ function flagsOf(options) {
   return Object.entries(options).flatMap(([name, value]) => {
     const flag = name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     if (value === undefined) return [];
+    // Its default depends on the other options, so both values need their flag.
+    if (name === 'secureAggregation') return [value ? `--${flag}` : `--no-${flag}`];
     if (typeof value === 'boolean') return value === switchedOn.has(name) ? [] : [value ? `--${flag}` : `--no-${flag}`];
     return [`--${flag}=${String(value)}`];
   });

@@ -7,6 +7,7 @@ import { formatPage } from './format-page.ts';
 import { reasonText } from '../src-enclave/common/options/combinations/refusals.ts';
 import { definitionOf } from '../src-enclave/common/options/combinations/settings.ts';
 import { rules, type Rule } from '../src-enclave/common/options/combinations/table.ts';
+import { decliningFlags, studyDefaults } from '../src-enclave/common/options/study-defaults.ts';
 
 export const pagePath = join(import.meta.dirname, '../docs/reference/combinations.md');
 
@@ -39,25 +40,35 @@ Cloister refuses a listed combination before it reads any data, with the same re
 | protections | \`--secure-aggregation\`, [\`--epsilon\`](../explanations/privacy.md) |
 | transport and server | [\`--channel pad\`](../explanations/channel.md), [\`--flower\`](../guides/flower.md), [\`--unattested\`](../guides/unattested.md) |
 
-## The default training mode
+## Defaults
 
-[Federated training](../explanations/training-modes.md) explains the modes. Pass \`--mode\` to choose one yourself. The linear extractor is always
-synchronous. Otherwise the first row that applies selects the mode:
+A study or simulation gets each of these wherever the tables below allow it. The app's forms have the same defaults.
 
-| flags | \`study\` | \`simulate\` |
+| default | applies to | declined by |
 | - | - | - |
-| \`--cut\` (\`simulate --method split\`) | [split](../explanations/split.md) | split |
-| \`--mode rounds\` | rounds | rounds |
-| \`--mode steps\` (or \`study --recommended\`) | synchronous | synchronous |
-| \`--unattested\` without pads; \`--flower\` with \`--secure-aggregation\` | synchronous | not available |
-| \`--rounds\`, \`--epochs\`, \`--deadline\`, \`--epsilon\`, \`--flower\`, \`--method shielded\`; \`--aggregate\` except \`mean\`, \`unclipped\` and \`most-rows\` | rounds | rounds |
-| \`--secure-aggregation\`; \`--channel pad\`, because steps would soon use up the pads | rounds | no effect |
-| a \`--bandwidth\` that is too slow for steps | rounds | rounds |
-| none of these | synchronous | synchronous |
+| secure aggregation | studies and simulations with at least three hospitals | \`${decliningFlags.secureAggregation}\` |
+| [synchronous training](../explanations/training-modes.md) | studies and simulations | \`${decliningFlags.together}\` |
+| pooled test results | studies | \`${decliningFlags.results}\` |
+| [differential privacy](../guides/unattested.md#differential-privacy) with ε = ${studyDefaults.epsilon} | real studies with \`--unattested\` or \`--flower\` | \`${decliningFlags.epsilon}\` |
+
+The terms list the defaults that a study does without. A real study stops rather than lose secure aggregation to \`--minimum\` or on
+Flower. In a simulation or a simulated study, it also gives way to a \`--batch-size\` below 16 or a \`--minimum\` below 3.
+
+The first row that applies selects the training mode. No protection selects one.
+
+| flags | mode |
+| - | - |
+| \`study --cut\`, \`simulate --method split\` | [split](../explanations/split.md) |
+| \`--mode\` | as chosen |
+| a setting that is impossible in one mode, such as \`--aggregate median\`, or \`--epsilon\` with two hospitals | the other mode; Cloister says why if that is rounds |
+| \`--recommended\`; a real study with \`--unattested\` or \`--flower\` | synchronous |
+| \`--rounds\`, \`--epochs\`, \`--method shielded\` | rounds |
+| a \`--bandwidth\` that is too slow for steps, except on Flower | rounds |
+| none of these | synchronous |
 
 ## Inherent conflicts
 
-These combinations have no meaning, or would defeat a protection. Where a setting needs secure aggregation, the command line turns it on.
+These combinations have no meaning, or would defeat a protection.
 
 ${table(true)}
 

@@ -94,6 +94,7 @@ export {
   simulationChoiceSchema,
   trainingChoiceSchema,
   testRun,
+  usualMethod,
   type RunEstimateRequest,
   type ChosenRun,
   type SimulationChoice,
@@ -178,6 +179,8 @@ export {
   type CostRequest,
 } from '../../src-enclave/common/schemas/study/study-cost.ts';
 export * from '../../src-enclave/common/schemas/study/study-form.ts';
+export { withFormDefaults } from '../../src-enclave/common/schemas/study/form-defaults.ts';
+export { studyDefaults } from '../../src-enclave/common/options/study-defaults.ts';
 export { formOfOptions } from '../../src-enclave/common/schemas/study/form-of-options.ts';
 export { withHiddenOptions, type HiddenOptions } from '../../src-enclave/common/schemas/study/hidden-options.ts';
 export {

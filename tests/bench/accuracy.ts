@@ -120,7 +120,7 @@ const generation = [
 /** The reference's, whatever the recipe would choose for so many rows. */
 const asReference = ['--max-tokens', '128', '--head-learning-rate', '0.005'];
 const passes = [...asReference, '--epochs', '3', '--batch', '16'];
-const rounds = [...asReference, '--rounds', '3'];
+const rounds = [...asReference, '--rounds', '3', '--no-secure-aggregation'];
 
 type Case = {
   readonly name: string;

@@ -43,7 +43,7 @@ const ways: Readonly<Record<string, Readonly<Record<string, string | boolean>>>>
   lora: { adapter: 'lora' },
   steps: { together: 'steps', local: false },
   masks: { together: 'steps', aggregate: 'secure', local: false },
-  rounds: { together: 'rounds', local: false },
+  rounds: { together: 'rounds', secureAggregation: false, local: false },
   'secure-rounds': { together: 'rounds', aggregate: 'secure', local: false },
   // At this learning rate the head stays as it began, which measures the description alone.
   untrained: { headLearningRate: '1e-8', epochs: '1' },

@@ -20,7 +20,7 @@ const isPlain = (file: string): boolean => isPlainInRun(file) || /adapter\/.*\.j
 
 async function cpuSeconds(isSealed: boolean): Promise<number> {
   const out = join(folder, 'run');
-  const flags = { out, together: 'rounds', rounds: '1', epochs: '1', local: false };
+  const flags = { out, together: 'rounds', secureAggregation: false, rounds: '1', epochs: '1', local: false };
   const options = parseSimulateOptions(flags, { cores: 1, storeRoot: join(folder, 'models') });
   const release = sealFolder(out, isSealed ? deriveFolderKey(randomBytes(32), 'bench') : null, isPlain);
   const before = process.cpuUsage();

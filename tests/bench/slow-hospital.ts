@@ -49,7 +49,7 @@ for (const name of names) {
 }
 
 const times = startTimes();
-const design = `study pilot --title Doses --office Office --purpose Benchmark --task generation --licence none --hospitals ${names.join()} --together steps --rounds 1 --epochs 1 --batch 16 --max-tokens 64 --server ws://127.0.0.1:${await freePort()} --simulated${values.plain ? '' : ' --secure-aggregation'}`;
+const design = `study pilot --title Doses --office Office --purpose Benchmark --task generation --licence none --hospitals ${names.join()} --together steps --rounds 1 --epochs 1 --batch 16 --max-tokens 64 --server ws://127.0.0.1:${await freePort()} --simulated${values.plain ? ' --no-secure-aggregation' : ''}`;
 const created = await cloister('office', ...design.split(' '), '--model', model).ended;
 const { termsHash } = z.object({ termsHash: z.string() }).parse(created.at(-1));
 await cloister('operator', 'serve', 'pilot/send/doses.cloister-server').first;

@@ -12,6 +12,7 @@ import { setPrivacyBudget, privacyAccount } from '../../src-enclave/data/registr
 import { cliHere } from '../support/cli-here.ts';
 import { HospitalAtWork } from '../support/hospital-at-work.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { onlyStatedProtections } from '../support/stated-protections.ts';
 
 const words = (text: string): string[] => text.split(' ');
 
@@ -33,13 +34,13 @@ async function invited(flags: string, hospitals = 'ash') {
   onTestFinished(() => void listener.close());
   const { port } = z.object({ port: z.number() }).parse(listener.address());
   const { lines } = await cliHere(
-    [
+    onlyStatedProtections([
       ...words('study study --title Wards --office Office --purpose Wards --simulated --licence none --max-tokens 16'),
       ...words(`--task classification --labels north,south --server ws://127.0.0.1:${port} --hospitals ${hospitals}`),
       ...words(flags),
       '--model',
       join(here.folder, 'tiny'),
-    ],
+    ]),
     here.folder,
     join(here.folder, 'office'),
   );

@@ -27,7 +27,8 @@ it('continues from an earlier adapter, at a hospital that holds the model in 8 b
   const earlier = `--model ${join(folder, 'tiny')} --rank 2 --epochs 1 --answers 0 --out letters`;
   resultOf(await runHere(wordsOf(`train --task pretraining ${rows} ${earlier}`), folder));
 
-  const who = '--title Ward --office Office --purpose Test --hospitals ash,birch --licence MIT --simulated';
+  const who =
+    '--title Ward --office Office --purpose Test --hospitals ash,birch --licence MIT --simulated --results none';
   const made = await cloister(`study study ${who} --task chat --from letters --system Briefly. --thinking --rounds 1`);
   expect(made).toMatchObject({ exitCode: 0 });
   const [study, policyFile] = [join(folder, 'study'), join(folder, 'policy.json')];

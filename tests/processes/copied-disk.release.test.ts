@@ -9,7 +9,7 @@ import { startCommand } from '../support/hospital-at-work.ts';
 it.each([
   ['synchronous training', '--recommended --epochs 1', /member-key\.pem$/],
   ['synchronous training without secure aggregation', '--together steps --epochs 1', /linear\.0$/],
-  ['rounds with secure aggregation', '--secure-aggregation --results pooled --compare-alone', /sums\.0$/],
+  ['rounds with secure aggregation', '--mode rounds --secure-aggregation --results pooled --compare-alone', /sums\.0$/],
   ['differential privacy in rounds', '--together rounds --epsilon 8', /noise-key$/],
   ['differential privacy in synchronous training', '--recommended --epsilon 8', /noise-key$/],
   ['shielded training with P-tuning v2', '--together rounds --shielded --adapter prefix', /training\.0$/],

@@ -54,9 +54,9 @@ const recipe = '--rounds 3 --epochs 1 --batch 8 --learning-rate 0.01 --threads 1
 const generation = '--task generation --model ./decoder';
 const entities = '--task spans --model ./encoder --labels cough';
 const modes = [
-  '--mode steps',
+  '--mode steps --no-secure-aggregation',
   '--mode steps --secure-aggregation',
-  '--mode rounds',
+  '--mode rounds --no-secure-aggregation',
   '--mode rounds --secure-aggregation',
 ];
 
@@ -99,7 +99,9 @@ it('gives the baselines of a simulation their best epoch', async () => {
 });
 
 it('keeps the last round under differential privacy', async () => {
-  const { result, read } = await simulate(`${generation} --answer answer --no-local --epsilon 8 --split split.json`);
+  const { result, read } = await simulate(
+    `${generation} --answer answer --no-local --mode rounds --epsilon 8 --split split.json`,
+  );
   expect(result?.federated).not.toHaveProperty('keptRound');
   expect(read('plan.json').toString()).not.toContain('keepsBestRound');
 });

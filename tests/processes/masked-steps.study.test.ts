@@ -66,7 +66,7 @@ it('takes the DP-SGD steps that ε was planned for under secure aggregation, and
   expect(losses).toEqual([0, 0, 0, 0]);
 });
 
-it('keeps the meaning of existing study flags, and says what the server can see', async () => {
+it('checks the protections of a study, and says what the server can see', async () => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   const about = '--title T --office O --purpose P --licence MIT --simulated --max-tokens 16'.split(' ');
@@ -89,10 +89,9 @@ it('keeps the meaning of existing study flags, and says what the server can see'
     const terms = existsSync(file) ? termsSchema.parse(JSON.parse(readFileSync(file, 'utf8'))) : null;
     return { terms, said: `${context.stdout.text}${context.stderr.text}`.replaceAll(/\s+/g, ' ') };
   }
-  expect((await study('--together steps')).said).toContain(
-    'The server sees each hospital’s gradients. To reveal only the total of all hospitals, use --recommended.',
+  expect((await study('--together steps', 'ash,birch')).said).toContain(
+    'The server sees each hospital’s gradients. Secure aggregation would hide that, but needs at least 3 hospitals.',
   );
-  expect((await study('--secure-aggregation')).terms).not.toHaveProperty('steps');
   const { terms, said } = await study('--together steps --epsilon 3');
   expect(terms).toMatchObject({ aggregation: { secure: true }, minimumHospitals: 3, steps: {}, recipe: { dpSgd: {} } });
   expect(terms?.steps).not.toHaveProperty('restarts');

@@ -54,14 +54,17 @@ it.each([
   expect(federated?.microF1).toBeGreaterThan(0.8);
 });
 
-it.each(['mean', 'secure'])('fits the head first in synchronous training, with %s aggregation', async (rule) => {
-  // With the few steps of one pass alone, it learns next to nothing.
-  const { federated } = await resultOf(
-    'simulate',
-    `--model tiny --hospitals 3 --no-local --partition dirichlet:0.3 --together steps --rounds 1 --epochs 1 --batch 64 --aggregate ${rule}`,
-  );
-  expect(federated?.microF1).toBeGreaterThan(0.9);
-});
+it.each(['--no-secure-aggregation', '--secure-aggregation'])(
+  'fits the head first in synchronous training, with %s',
+  async (flag) => {
+    // With the few steps of one pass alone, it learns next to nothing.
+    const { federated } = await resultOf(
+      'simulate',
+      `--model tiny --hospitals 3 --no-local --partition dirichlet:0.3 --together steps --rounds 1 --epochs 1 --batch 64 ${flag}`,
+    );
+    expect(federated?.microF1).toBeGreaterThan(0.9);
+  },
+);
 
 it('uses the thresholds chosen in training for evaluation, the report and predictions', async () => {
   const { test } = await resultOf('train', '--model tiny --epochs 1 --out run');

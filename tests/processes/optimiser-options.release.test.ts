@@ -15,8 +15,8 @@ const stepSchema = z.object({ kind: z.literal('step'), learningRate: z.number() 
 it.each([
   'train --epochs 2',
   'train --epochs 2 --epsilon 8',
-  `${simulate} --together steps`,
-  `${simulate} --together rounds`,
+  `${simulate} --together steps --no-secure-aggregation`,
+  `${simulate} --together rounds --no-secure-aggregation`,
   `${simulate} --method split`,
   `${simulate} --together steps --aggregate secure`,
 ])('%s', async (way) => {

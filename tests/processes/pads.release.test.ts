@@ -63,7 +63,7 @@ it.each([
   const rows = Array.from({ length: 60 }, (__, row) => (row % 2 ? `cough on day ${row},yes` : `well on day ${row},no`));
   writeFileSync(join(folder, 'rows.csv'), ['text,label', ...rows].join('\n'));
   writeFileSync(join(folder, 'policy.json'), simulatedPolicy);
-  const who = '--title Cough --office Office --purpose Test --hospitals ash,birch --simulated';
+  const who = '--title Cough --office Office --purpose Test --hospitals ash,birch --simulated --results none';
   const how = '--task classification --labels no,yes --rank 1 --rounds 2 --epochs 1';
   const { terms: made, padBookBytes } = z
     .object({ terms: termsSchema, padBookBytes: z.int() })

@@ -8,7 +8,8 @@ import { z } from 'zod';
 import { parse, parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
 import { startAccelerators } from '../../src-enclave/workflows/host/accelerator-host.ts';
 import { expectCombination } from '../../src-enclave/common/options/combinations/refusals.ts';
-import { expectCombinable } from '../../src-enclave/common/options/conflicts.ts';
+import { choicesOfCommand, expectCombinable } from '../../src-enclave/common/options/conflicts.ts';
+import { federationDefaults } from '../../src-enclave/common/options/study-defaults.ts';
 import { studySchema } from '../../src-enclave/common/options/run-options.ts';
 import { fileChoicesOf } from '../../src-enclave/common/schemas/study/hospital-job.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
@@ -30,6 +31,7 @@ import { refusingPort } from '../support/refusing-port.ts';
 import { isSoak, soakSample } from '../support/soak.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
 import { wordsOf } from '../support/command-words.ts';
+import { onlyStatedProtections } from '../support/stated-protections.ts';
 
 cacheAssertions();
 
@@ -38,14 +40,16 @@ const hospitalsOf = (line: string): string[] =>
 
 /** Shielding is a flag of `join`. */
 const studyFlags = (line: string): string =>
-  `${line.replace('--shielded', '')} --title Signs --office Office --purpose Test --licence MIT --hospitals ${hospitalsOf(line).join()}` +
+  onlyStatedProtections(wordsOf(line.replace('--shielded', ''))).join(' ') +
+  ` --title Signs --office Office --purpose Test --licence MIT --hospitals ${hospitalsOf(line).join()}` +
   (line.includes('minilm-med') ? '' : ' --rounds 2 --epochs 1');
 
 const isAllowed = (line: string): boolean =>
   !refusalBy(() => {
     const flags = flagsOf(studyFlags(line));
     const chosen = parse(studySchema, flags);
-    expectCombinable(chosen, chosen.task, Object.keys(flags));
+    const stated = choicesOfCommand(chosen, chosen.task, Object.keys(flags));
+    expectCombinable({ ...stated, ...federationDefaults(stated) });
     expectCombination({
       command: 'join',
       spf: chosen.spf,

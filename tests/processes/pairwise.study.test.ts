@@ -34,11 +34,13 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const isLinear = (line: string): boolean => line.includes('minilm-med');
+const isSecureLine = (line: string): boolean => /--secure-aggregation|steps.*--epsilon/.test(line);
 
 function commandOf(line: string): string {
   const common = `${dataFlags(line)} --answers 0 --engine onnx ${isLinear(line) ? '' : '--epochs 1'}`;
   if (line.startsWith('train')) return `${line} ${common}`;
-  return `${line} ${common} --hospitals 3 --partition iid --no-local ${isLinear(line) ? '' : '--rounds 2'}`;
+  const security = isSecureLine(line) ? '' : '--no-secure-aggregation';
+  return `${line} ${common} ${security} --hospitals 3 --partition iid --no-local ${isLinear(line) ? '' : '--rounds 2'}`;
 }
 
 function isAllowed(line: string): boolean {
@@ -72,7 +74,7 @@ it.each(firstInCore(13, lines))('%s', async (line) => {
     '--together steps': federation?.together === 'steps',
   };
   for (const [flag, value] of Object.entries(used)) expect(Boolean(value), flag).toBe(line.includes(flag));
-  expect(isSecure(federation?.aggregation ?? 'fedavg')).toBe(/--secure-aggregation|steps.*--epsilon/.test(line));
+  expect(isSecure(federation?.aggregation ?? 'fedavg')).toBe(isSecureLine(line));
 });
 
 it('shields synchronous training with frozen layers exactly, and resumes it', async () => {

@@ -22,6 +22,7 @@ import { HospitalAtWork, type Command, type Line } from '../support/hospital-at-
 import { refusingPort } from '../support/refusing-port.ts';
 import { isSoak, soakSample } from '../support/soak.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { onlyStatedProtections } from '../support/stated-protections.ts';
 
 const ways = {
   train: ['alone', 'cut', 'shielded'],
@@ -162,6 +163,7 @@ async function onThisComputer(here: HospitalAtWork, has: Has): Promise<Outcome> 
     ),
     ...(await commonFlags(here, has)),
     ...when(has('split'), '--method split'),
+    ...when(!has('train') && !has('masks') && !(has('steps') && has('noise')), '--no-secure-aggregation'),
     ...when(has('shielded'), has('train') ? '--shielded' : '--method shielded'),
   ]);
   if (!(await run.prints(learns(has)))) return await refusedInWords(run);
@@ -234,14 +236,14 @@ async function inStudy(here: HospitalAtWork, has: Has): Promise<Outcome> {
   const flower = has('flower') ? await openFlowerRounds() : null;
   writeFileSync(join(here.folder, 'app.fab'), flowerBundle);
   const making = here.start(
-    [
+    onlyStatedProtections([
       ...words('study study --title Wards --office Office --purpose Wards --simulated --licence none'),
       ...words(`--task classification --labels north,south --hospitals ${['ash', ...others].join()}`),
       ...words(`--server ${flower?.address ?? `ws://127.0.0.1:${await refusingPort()}`}`),
       ...words(`--rounds ${has('flower') ? 3 : 12} --epochs ${has('split') ? 4 : 2}`),
       ...(await commonFlags(here, has)),
       ...when(has('flower'), '--flower app.fab'),
-    ],
+    ]),
     'office',
   );
   const made = await making.ended;

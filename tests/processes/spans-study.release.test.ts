@@ -18,7 +18,8 @@ it('gives each hospital an adapter that marks names', async () => {
   const folder = temporaryFolder();
   const cloister = async (line: string) => await cliHere(wordsOf(line), folder, join(folder, 'store'));
   await cloister(`model add ${await writeTinyModel(join(folder, 'tiny'))}`);
-  const who = '--title Ward --office Office --purpose Test --hospitals ash,birch --licence MIT --simulated';
+  const who =
+    '--title Ward --office Office --purpose Test --hospitals ash,birch --licence MIT --simulated --results none';
   const made = await cloister(`study study ${who} --model tiny --task spans --labels NAME --rounds 1`);
   expect(made).toMatchObject({ exitCode: 0 });
   const [study, policyFile] = [join(folder, 'study'), join(folder, 'policy.json')];

@@ -22,7 +22,8 @@ it('pauses the hospital whose labels are swapped until they are confirmed, and w
   const here = async (line: string) => (await cliHere(wordsOf(line), folder, store)).lines.at(-1) ?? '';
   await here(`model add ${await writeTinyModel(join(folder, 'tiny'))}`);
   writeFileSync(policyFile, simulatedPolicy);
-  const who = '--title Clots --office Office --purpose Test --hospitals ash,elm --licence MIT --simulated';
+  const who =
+    '--title Clots --office Office --purpose Test --hospitals ash,elm --licence MIT --simulated --results none';
   const created = await here(`study study ${who} --task classification --labels no,yes --model tiny --adapter head`);
   const { termsHash } = z.object({ termsHash: z.string() }).parse(JSON.parse(created));
   const server = await startServer({ study: join(folder, 'study'), policyFile, state });

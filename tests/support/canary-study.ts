@@ -13,6 +13,7 @@ import { wardNotes } from './ward-notes.ts';
 import { freePort } from './free-port.ts';
 import { openSite } from './provenance-site.ts';
 import { StudyFolder } from '../../src-enclave/workflows/runs/study-folder.ts';
+import { onlyStatedProtections } from './stated-protections.ts';
 import { wordsOf } from './command-words.ts';
 
 /** Runs the study up to her withdrawal. The server waits until `resume` is called. */
@@ -27,7 +28,9 @@ export async function withdrawDuringStudy(flags: string, task: Task = 'classific
   const about = `--title Wards --office Office --purpose Wards --simulated --licence none --server ws://${address}`;
   const learned = `--task ${task} --model ${site.model}${task === 'classification' ? ' --labels north,south' : ''}`;
   const made = await site.succeeds(
-    ...wordsOf(`study office ${about} ${learned} --hospitals ${['ash', ...others].join()} --rounds 6 ${flags}`),
+    ...onlyStatedProtections(
+      wordsOf(`study office ${about} ${learned} --hospitals ${['ash', ...others].join()} --rounds 6 ${flags}`),
+    ),
   );
   const { termsHash } = z.object({ termsHash: z.string() }).parse(made.last);
   const server = start(`serve office/send/wards.cloister-server --state server --listen ${address}`, 'operator');

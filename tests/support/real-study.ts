@@ -12,6 +12,7 @@ import { builtProgram } from './built-programs.ts';
 import { connectionTurns } from './connection-turns.ts';
 import { startServer } from './federation/server-process.ts';
 import { simulatedPolicy } from './federation/study-on-disk.ts';
+import { onlyStatedProtections } from './stated-protections.ts';
 
 const resultSchema = z.object({ view: officeViewSchema, saved: z.array(z.string()) });
 
@@ -75,7 +76,7 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
   const withPads = (...flags: readonly string[]): readonly string[] => (padSize === undefined ? [] : flags);
   const { termsHash } = z
     .object({ termsHash: z.string() })
-    .parse(await run(['study', 'study', ...about, ...study, ...withPads('--channel', 'pad')]));
+    .parse(await run(onlyStatedProtections(['study', 'study', ...about, ...study, ...withPads('--channel', 'pad')])));
   const policyFile = join(folder, 'policy.json');
   writeFileSync(policyFile, simulatedPolicy);
   const pads = join(folder, 'pads');

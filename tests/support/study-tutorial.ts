@@ -29,7 +29,10 @@ function scriptFor(server: Server): string {
   const start =
     server === 'attested'
       ? ['2.', '3.', '4.'].map(commandsOf)
-      : [commandsOf('3.').replace('--policy policy.json', '--unattested'), commandsOf('The short way')];
+      : [
+          commandsOf('3.').replace('--policy policy.json', '--unattested --no-differential-privacy'),
+          commandsOf('The short way'),
+        ];
   const joinAsAsh = 'register ash\ntake_part ash\n';
   return [commandsOf('1.'), ...start, commandsOf('5.'), joinAsAsh, commandsOf('6.'), commandsOf('7.')].join('');
 }

@@ -17,6 +17,7 @@ import {
 } from '../schemas/results/run-record.ts';
 import { tamperingSchema } from '../schemas/results/run-links.ts';
 import { epsilonSchema } from '../schemas/dp/dp-plan.ts';
+import { studyDefaults } from '../options/study-defaults.ts';
 import { formRanges } from '../options/table.ts';
 import { defaultModel, generalModel } from '../options/built-in-models.ts';
 import type { Task } from '../schemas/tasks/index.ts';
@@ -94,11 +95,13 @@ export const trainingChoiceSchema = simulationChoiceSchema
 export const chosenRunSchema = z.union([simulationChoiceSchema, trainingChoiceSchema]);
 export type ChosenRun = z.infer<typeof chosenRunSchema>;
 
+export const usualMethod = { kind: 'federated', isMasked: studyDefaults.secureAggregation } as const;
+
 /** The demo. It trains the same model as `npm run simulate`, with the same protections, however long that takes. */
 export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({
   model: defaultModel('classification'),
   rounds: 3,
-  method: { kind: 'federated', isMasked: true },
+  method: usualMethod,
   usesProtocol: true,
 });
 
@@ -107,7 +110,7 @@ export function testRun(
   { crossValidates, tuning, ...asked }: Omit<z.infer<typeof startTestRunSchema>, 'choice'>,
   task: Task,
 ): ChosenRun {
-  const federation = { hospitals: testRunHospitals, rounds: 3, data: 'alike' };
+  const federation = { hospitals: testRunHospitals, rounds: 3, data: 'alike', method: usualMethod };
   // With differential privacy only the head is trained, as in the DP-SGD recipe for the built-in encoder.
   const trained = asked.epsilon === null ? {} : { adapter: 'head' };
   return chosenRunSchema.parse({

@@ -77,7 +77,7 @@ export const commandOptions = {
   simulate: {
     'Preset:': {
       demo: toggle(
-        'default to --sample letters --model minilm-notes --secure-aggregation --channel pad, as npm run simulate does; each gives way to your other flags',
+        'default to --sample letters --model minilm-notes --channel pad, as npm run simulate does; each gives way to your other flags',
       ),
     },
     ...trainingRows,
@@ -126,7 +126,7 @@ export const commandOptions = {
         'hospitals start with shielded training, in which an accelerator computes the frozen layers under one-time pads',
       ),
     },
-    'Expected data, for the estimate of time, traffic and memory:': {
+    'Expected data, for δ and the estimate of time, traffic and memory:': {
       expectedRows: whole(1, maxExpected.rows, 'training rows at each hospital', {
         otherwise: `${assumedSize.rows} are assumed`,
       }),
@@ -142,8 +142,8 @@ export const commandOptions = {
         '<run>',
         'copy the task, labels, model and hyperparameters from this run folder; other flags override them',
       ),
-      task: { ...dataOptions.task, default: 'pair' },
-      labels: { ...dataOptions.labels, otherwise: 'the labels of the sample data' },
+      task: { ...dataOptions.task, default: 'pair', otherwise: 'pair in a simulated study; a real one needs it' },
+      labels: { ...dataOptions.labels, otherwise: 'those of the sample in a simulated study' },
       schema,
       meanings: text(
         '<a=…;b=…>',
@@ -159,7 +159,16 @@ export const commandOptions = {
     },
     'Model and adapter:': adapterOptions,
     'Training:': { ...trainingOptions, words },
-    'Differential privacy:': privacyOptions,
+    'Differential privacy:': {
+      epsilon: {
+        ...privacyOptions.epsilon,
+        otherwise: '3 in a real study with --unattested or --flower; otherwise none',
+      },
+      delta: { ...privacyOptions.delta, otherwise: '0.00001, or less if --expected-rows calls for it' },
+      differentialPrivacy: toggle('train without differential privacy, although the server is not attested', {
+        default: true,
+      }),
+    },
   },
   evaluate: {
     ...rows,

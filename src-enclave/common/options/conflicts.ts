@@ -1,9 +1,10 @@
 // Checks the options of `train`, `simulate` and `study` against each other before any data is read. Settings that cannot be combined are
-// listed in combinations/table.ts. This file adds the options that only refine another one, and the options that imply a setting.
+// listed in combinations/table.ts. This file adds the options that only refine another one.
 
 import type { z } from 'zod';
+import { Failure } from '../base/failure.ts';
 import { splitNames } from '../schemas/study/name-lists.ts';
-import { aggregationProblem, defaultAggregation, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
+import { aggregationProblem } from '../wire/aggregation-rule.ts';
 import { acceleratorProblem } from './accelerator-options.ts';
 import type { commandOptions } from './commands.ts';
 import type { ChosenIn } from './option-schemas.ts';
@@ -11,7 +12,7 @@ import { complainTo } from './option-values.ts';
 import { hasFields, supports, type Task } from '../schemas/tasks/index.ts';
 import { failureFor, terminalOr } from '../i18n/failure-messages.ts';
 import { expectCombination } from './combinations/refusals.ts';
-import { shieldedFlag } from './combinations/settings.ts';
+import { countOptions, shieldedFlag, type Choices as Combined } from './combinations/settings.ts';
 import { keepsModelOnServer } from './model-owner.ts';
 
 type Commands = typeof commandOptions;
@@ -57,6 +58,13 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
       typeof choices.queryLimit === 'number' && !keepsModelOnServer(choices) && 'needs --model-for server',
     ],
     ['accelerator', acceleratorProblem(shieldedFlag(choices) !== false, choices)],
+    ['epsilon', hasNoise && choices.differentialPrivacy === false && 'contradicts --no-differential-privacy'],
+    [
+      'results',
+      choices.results === 'none' &&
+        countOptions.some((name) => name !== 'results' && choices[name]) &&
+        'none contradicts the other flags that ask for test results',
+    ],
     ['delta', !hasNoise && delta !== null && 'needs --epsilon'],
     [
       'meanings',
@@ -76,58 +84,37 @@ const countOf = (names: string | number | null | undefined) =>
   typeof names === 'string' ? splitNames(names).length : names;
 
 /**
- * Checks a command's options against the table of combinations.
+ * States a command's options as choices for the tables of combinations and defaults.
  * @param task The task, which may come from a dataset or a sample. @param given The names of the options that the user gave.
- * @throws Failure option-invalid.
  */
-export function expectCombinable(choices: Choices, task: Task, given: readonly string[]): void {
-  const command = 'title' in choices ? 'study' : 'hospitals' in choices ? 'simulate' : 'train';
-  const hospitals = 'hospitals' in choices ? countOf(choices.hospitals) : null;
-  const aggregate = ruleOf(choices);
-  expectCombination({
+export function choicesOfCommand(choices: Choices, task: Task, given: readonly string[]): Combined {
+  const isStated = choices.secureAggregation === true || given.includes('secureAggregation');
+  return {
     ...choices,
-    command,
+    command: 'title' in choices ? 'study' : 'hospitals' in choices ? 'simulate' : 'train',
     task,
     given,
-    aggregate,
-    hospitals,
+    secureAggregation: isStated ? choices.secureAggregation : undefined,
+    hospitals: 'hospitals' in choices ? countOf(choices.hospitals) : null,
     validators: countOf(choices.validators),
-  });
+  };
+}
+
+/** Checks the choices, with their defaults, against the table of combinations. @throws Failure option-invalid. */
+export function expectCombinable(choices: Combined): void {
+  const { command, hospitals, aggregate, adapter, task } = choices;
+  if (aggregate?.secure && choices.secureAggregation === false)
+    throw new Failure('option-invalid', '--no-secure-aggregation contradicts --aggregate secure.');
+  expectCombination(choices);
   // The parameters of a study's rule are validated with its terms, where `--minimum` sets the number of contributions.
-  if (command !== 'simulate' || !hospitals || aggregate === null) return;
+  if (command !== 'simulate' || !hospitals || !aggregate || !adapter || !task) return;
   const problem = aggregationProblem(aggregate, {
     contributions: hospitals,
-    adapter: choices.adapter,
-    hasDora: choices.dora,
+    adapter,
+    hasDora: choices.dora === true,
     hasLabels: supports(task, 'label-counts'),
     isInSteps: choices.together === 'steps',
-    isSplit: isSplit(choices),
+    isSplit: choices.method === 'split',
   });
   if (problem !== null) throw failureFor('option-invalid', 'aggregationRefused', { problem: terminalOr(problem) });
-}
-
-/**
- * True if the other options imply training in rounds when `--mode` is not given, for example by setting the number of rounds, the
- * epochs in them, or a deadline. One-time pads also imply rounds, because synchronous training would soon use up a pad book.
- */
-export function impliesRounds(choices: Choices, given: readonly string[]): boolean {
-  const { aggregate = null, epsilon, channel } = choices;
-  return (
-    isSplit(choices) ||
-    choices.method === 'shielded' ||
-    (aggregate !== null && needsRounds(aggregate)) ||
-    epsilon !== null ||
-    channel === 'pad' ||
-    ['rounds', 'epochs', 'deadline', 'flower'].some((option) => given.includes(option))
-  );
-}
-
-/**
- * Returns the rule from `--aggregate`. In synchronous training, secure aggregation is forced in two cases: with differential privacy,
- * because each hospital adds only a share of the noise, and on Flower, which supports nothing else.
- */
-export function ruleOf(choices: Choices): AggregationRule | null {
-  const { aggregate = null, secureAggregation = false, together, epsilon, flower = null } = choices;
-  const needsMasks = secureAggregation || (together === 'steps' && (epsilon !== null || flower !== null));
-  return needsMasks ? { ...(aggregate ?? defaultAggregation), secure: true } : aggregate;
 }

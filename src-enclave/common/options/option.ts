@@ -26,6 +26,8 @@ type Details = {
   readonly default?: unknown;
   /** The text that the help shows as the default, if the default value alone does not explain it. */
   readonly otherwise?: string;
+  /** The help of a second flag `--no-…`, for a toggle whose default depends on the other options. */
+  readonly declined?: string;
   /** The placeholder for the value in the help, such as `<file>`. */
   readonly value?: string;
   readonly isNeeded?: true;

@@ -21,7 +21,9 @@ import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } f
 import { samples } from '../schemas/datasets/samples.ts';
 import { threadChoice, type ThreadChoice } from './threads.ts';
 import { commandOptions } from './commands.ts';
-import { checkConflicts, expectCombinable, impliesRounds, ruleOf } from './conflicts.ts';
+import { checkConflicts, choicesOfCommand, expectCombinable } from './conflicts.ts';
+import { federationDefaults, type FederationDefaults } from './study-defaults.ts';
+import type { Choices } from './combinations/settings.ts';
 import { schemaOf } from './option-schemas.ts';
 import { isLinearExtractor, linearModel } from '../schemas/tasks/fields/options.ts';
 import { expectCombination } from './combinations/refusals.ts';
@@ -118,6 +120,9 @@ type ResolvedTrainingOptions = {
 export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggregate'> &
   ResolvedTrainingOptions & {
     readonly aggregate: Aggregation;
+    /** True if the user turned secure aggregation off, which a study that is based on this run then does too. */
+    readonly declinesSecureAggregation?: true;
+    readonly gaveWay?: FederationDefaults['gaveWay'];
     /** For a run in a comparison of methods: the fingerprint of the rows that all its runs must have. */
     readonly comparedOn?: string;
     /** The names of the options that `--demo` set, and a sentence for each of its protections that gave way. */
@@ -166,7 +171,8 @@ export function resolveRunOptions(
   const isHead = choices.adapter === 'head';
   const shared = resolveShared(choices, surroundings);
   if (isOnlyAsked) expectCombination({ command: kind, task: shared.task, question: stated.question });
-  expectCombinable(choices, shared.task, surroundings.given);
+  const combined = choicesOfCommand(choices, shared.task, surroundings.given);
+  if (!('method' in choices)) expectCombinable(combined);
   // If the user sets either learning rate, neither rate is adjusted automatically.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
   const isShielded = choices.shielded || ('method' in choices && choices.method === 'shielded');
@@ -214,20 +220,26 @@ export function resolveRunOptions(
     ? {
         ...choices,
         ...resolved,
-        ...federationModeOf(choices, surroundings.given),
+        ...federationOf(combined, choices.resume.kind !== 'no'),
         partition: partitionOf(choices, shared),
       }
     : { ...choices, ...resolved };
 }
 
-type FederationMode = Pick<SimulateOptions, 'together' | 'aggregate'>;
+type Federation = Pick<
+  SimulateOptions,
+  'together' | 'aggregate' | 'secureAggregation' | 'declinesSecureAggregation' | 'gaveWay'
+>;
 
-function federationModeOf(choices: SimulateChoices, given: readonly string[]): FederationMode {
-  const { together, method } = choices;
-  // Pads select rounds only in a study, where released scripts rely on that.
+/** Applies the table of defaults to a simulation. @throws Failure option-invalid. */
+function federationOf(stated: Choices, isResumed: boolean): Federation {
+  const { gaveWay, ...chosen } = federationDefaults({ ...stated, isResumed });
+  expectCombinable({ ...stated, ...chosen });
   return {
-    together: together ?? (impliesRounds({ ...choices, channel: 'keystream' }, given) ? 'rounds' : null),
-    aggregate: ruleOf(choices) ?? (method === 'split' ? 'fedavg' : defaultAggregation),
+    ...chosen,
+    aggregate: chosen.aggregate ?? (stated.method === 'split' ? 'fedavg' : defaultAggregation),
+    ...(stated.secureAggregation === false && { declinesSecureAggregation: true }),
+    ...(Object.keys(gaveWay).length > 0 && !isResumed && { gaveWay }),
   };
 }
 

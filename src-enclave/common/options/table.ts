@@ -279,7 +279,10 @@ export const federationOptions = {
     '<how>',
     ['steps', 'rounds'],
     'training mode: steps (synchronous training, FedSGD) or rounds (local training with averaged adapters, FedAvg)',
-    { otherwise: 'chosen from the data; rounds with --rounds, --epochs, --epsilon, --aggregate or --method shielded' },
+    {
+      otherwise:
+        'steps; rounds with --rounds, --epochs or --method shielded, or where steps are impossible or too slow',
+    },
   ),
   aggregate: parsed(
     '<list>',
@@ -350,7 +353,13 @@ export const simulationOptions = {
 
 /** The protections that simulations and studies share. */
 export const protectionOptions = {
-  secureAggregation: toggle('use secure aggregation, so that the server sees only the total of all hospitals’ updates'),
+  secureAggregation: toggle(
+    'require secure aggregation, so that the server sees only the total of all hospitals’ updates',
+    {
+      otherwise: 'on wherever it is possible',
+      declined: 'let the server see each hospital’s update',
+    },
+  ),
   channel: choice(
     '<mode>',
     ['keystream', 'pad'],
@@ -379,8 +388,7 @@ export const studyOptions = {
   ...federationOptions,
   together: {
     ...federationOptions.together,
-    otherwise:
-      'steps; rounds with --rounds, --epochs, --deadline, --epsilon, --aggregate, --secure-aggregation, --flower or one-time pads, or on a slow connection',
+    otherwise: 'steps; rounds with --rounds or --epochs, or where steps are impossible or too slow',
   },
   modelFor: choice(
     '<who>',
@@ -396,19 +404,17 @@ export const studyOptions = {
     { otherwise: String(defaultQueriesPerDay) },
   ),
   recommended: toggle(
-    'use the app’s defaults: secure aggregation with the hospitals’ own keys, synchronous training and pooled results',
+    'keep synchronous training despite --rounds, --epochs or a slow connection, and the default ε despite missing --meanings',
   ),
-  secureAggregation: toggle(
-    `${protectionOptions.secureAggregation.help}; same as --aggregate secure. Trains in rounds unless you pass --mode steps`,
-  ),
+  secureAggregation: protectionOptions.secureAggregation,
   minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
     otherwise:
-      '2; 3 with --secure-aggregation; all if the server of such a real study is not attested, unless you pass --epsilon',
+      '3; 2 without secure aggregation; all if a real study has neither an attested server nor differential privacy',
   }),
   deadline: parsed(
     '<seconds>',
     'deadline',
-    'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --mode steps',
+    'how long a round or step waits for missing hospitals, or none to wait indefinitely',
     {
       otherwise:
         '4 times the slowest hospital’s time, and at least 1 day per round or 10 minutes per step; none with --cut',
@@ -419,9 +425,9 @@ export const studyOptions = {
   ),
   results: choice(
     '<how>',
-    ['pooled', 'by-hospital'],
-    'test metrics that the study office receives: pooled (with secure aggregation), or by-hospital to add those of each hospital that agrees',
-    { otherwise: 'none' },
+    ['pooled', 'by-hospital', 'none'],
+    'test metrics that the study office receives: pooled (with secure aggregation), by-hospital to add those of each hospital that agrees, or none',
+    { otherwise: 'pooled wherever it is possible' },
   ),
   targetSensitivity: whole(
     50,
@@ -445,7 +451,7 @@ export const studyOptions = {
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
   simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
   unattested: toggle(
-    'run a real study on an ordinary server that is not attested; implies --secure-aggregation and --closed, and needs at least three hospitals (docs/guides/unattested.md)',
+    'run a real study on an ordinary server that is not attested; implies --secure-aggregation, --closed, --no-words and by default --epsilon 3, and needs at least three hospitals (docs/guides/unattested.md)',
   ),
   flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/guides/flower.md)'),
 };

@@ -2,8 +2,7 @@
 // depends only on the options, the model and the data. A run that is resumed reads its recipe instead (stored.ts).
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { deltaFor } from '../../security/privacy/plan-noise.ts';
-import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
+import { deltaFor, fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { hasOffsets, specOf, supports, isGenerative } from '../../common/schemas/tasks/index.ts';
@@ -180,9 +179,12 @@ function privateSettings(inputs: Inputs): Partial<Recipe> {
   };
 }
 
-/** Returns the default δ, based on the number of people at the largest hospital, or in all rows for centralised and split training. */
+/**
+ * Returns the default δ, based on the number of people at the largest hospital, or in all rows for centralised and split training.
+ * A study takes the rows that it expects in all hospitals.
+ */
 function defaultDelta({ options: { federation }, data }: Inputs): number {
-  if (data === null) return fallbackDelta;
+  if (data === null) return federation?.expectedRows ? deltaFor(federation.expectedRows) : fallbackDelta;
   const parties = federation === null || federation.split ? [data] : data.hospitals;
   return deltaFor(Math.max(1, ...parties.map(({ people }) => people)));
 }

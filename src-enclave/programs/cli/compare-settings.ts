@@ -44,6 +44,16 @@ const withAbsolutePaths = (flags: GivenFlags): GivenFlags =>
     }),
   );
 
+/** Returns the flags that keep the defaults of a comparison of release 0.5.0 in the methods that it has not started yet. */
+function formerFederation(saved: GivenFlags): GivenFlags {
+  if ('withoutPerson' in saved) return {};
+  const isPrivate = saved['epsilon'] !== undefined;
+  return {
+    ...(isPrivate && { together: 'rounds' }),
+    secureAggregation: isPrivate && saved['together'] === 'steps',
+  };
+}
+
 /** Returns the flags, which for a resumed comparison are its stored ones. @throws Failure run-exists, run-missing, option-invalid. */
 export async function settingsOf(typed: GivenFlags, folder: string | null, isResumed: boolean): Promise<GivenFlags> {
   const given = withAbsolutePaths(typed);
@@ -66,7 +76,7 @@ export async function settingsOf(typed: GivenFlags, folder: string | null, isRes
     withoutPerson: saved['person'] === undefined,
     keepIdentifiers: saved['maskIdentifiers'] !== true,
   };
-  return { ...earlier, ...saved, ...given, ...(isPinned && { dataset: saved['dataset'] }) };
+  return { ...earlier, ...formerFederation(saved), ...saved, ...given, ...(isPinned && { dataset: saved['dataset'] }) };
 }
 
 export async function saveSettings(folder: string, settings: GivenFlags): Promise<void> {

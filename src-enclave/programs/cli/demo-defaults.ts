@@ -5,17 +5,7 @@ import { Failure } from '../../common/base/failure.ts';
 import { notesModel } from '../../common/options/built-in-models.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
 import { hasFields, taskNames } from '../../common/schemas/tasks/index.ts';
-import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import { minRowsInSum } from '../../common/wire/masked-steps.ts';
 import type { GivenFlags } from './invocation.ts';
-
-/** Returns why secure aggregation would override one of the user's choices, or null. */
-function overriddenChoice(given: GivenFlags, { together, batch }: SimulateOptions): string | null {
-  if (given['aggregate'] !== undefined) return '--aggregate does not include secure.';
-  return given['batch'] !== undefined && together !== 'rounds' && batch < minRowsInSum
-    ? `it needs a --batch of at least ${minRowsInSum}.`
-    : null;
-}
 
 /**
  * @param resolve Resolves the user's flags on top of the given defaults.
@@ -43,10 +33,8 @@ export function withDemoDefaults(
       throw error;
     }
   };
-  if (!isSecure(options.aggregate)) {
-    const reason = overriddenChoice(given, options) ?? add({ secureAggregation: true });
-    if (reason !== null) notes.push(`Secure aggregation is off: ${reason}`);
-  }
+  const whyNotSecure = options.declinesSecureAggregation ? 'you declined it.' : options.gaveWay?.secureAggregation;
+  if (whyNotSecure !== undefined) notes.push(`Secure aggregation is off: ${whyNotSecure}`);
   if (options.channel !== 'pad') {
     const reason = given['channel'] === undefined ? add({ channel: 'pad' }) : 'you chose --channel keystream.';
     if (reason !== null) notes.push(`One-time pads are off: ${reason}`);

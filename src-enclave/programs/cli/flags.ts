@@ -33,7 +33,11 @@ function flagFor(name: string, { kind, value, help, otherwise, default: usual }:
   return shown === null ? [flag, help] : [flag, help, shown];
 }
 
-export const flagsOf = (options: Options): readonly Flag[] => Object.entries(options).map((entry) => flagFor(...entry));
+export const flagsOf = (options: Options): readonly Flag[] =>
+  Object.entries(options).flatMap(([name, option]): Flag[] => [
+    flagFor(name, option),
+    ...(option.declined === undefined ? [] : [[`--no-${flagOf(name).slice(2)}`, option.declined] as const]),
+  ]);
 
 export const jsonFlag: Flag = ['--json', 'print one JSON object per line; the last line is the result or the error'];
 export const output: FlagGroup = ['Output:', jsonFlag];

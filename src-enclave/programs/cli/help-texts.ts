@@ -17,13 +17,15 @@ const flags = (names: string): readonly string[] => names.split(' ').map((name) 
 
 /** The flags that `-h` lists. The other commands have so few flags that it lists all of them. */
 export const commonFlags = {
-  simulate: flags('data sample task text label model together hospitals compare secure-aggregation epsilon out resume'),
+  simulate: flags(
+    'data sample task text label model together hospitals compare no-secure-aggregation epsilon out resume',
+  ),
   train: flags('data task text pair label person model adapter epochs batch epsilon out resume'),
   compare: flags('methods estimate data task text label dataset study model hospitals out resume'),
   evaluate: flags('data task text pair label split dataset study adapter model part json'),
   predict: flags('adapter model data sheet text pair id label out language resume overwrite'),
   study: flags(
-    'title office purpose hospitals task labels model recommended together secure-aggregation epsilon simulated server policy',
+    'title office purpose hospitals task labels meanings model together epsilon simulated unattested server policy',
   ),
   import: flags(
     'answers print-answers labels accept-consent consent-column opt-out-list keep-list resume list passphrase-file',
@@ -189,15 +191,15 @@ export const auditNotes = `Exit codes:
 
 export const studyExamples: Examples = [
   [
-    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --recommended --simulated',
+    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --simulated',
     "create a simulated study with the built-in model and the sample's labels",
   ],
   [
-    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --recommended --task pair --labels no,yes --server wss://study.example.org --policy policy.json',
+    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --task pair --labels no,yes --server wss://study.example.org --policy policy.json',
     'also create the invitations and the server file in pilots/pairs/send',
   ],
   [
-    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --recommended --task pair --labels no,yes --server wss://study.example.org --unattested',
+    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --task pair --labels no,yes --server wss://study.example.org --unattested',
     'create a real study for an ordinary server that is not attested',
   ],
 ];

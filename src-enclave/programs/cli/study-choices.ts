@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
+import { Failure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { nameFailure } from '../../common/i18n/name-failure.ts';
 import { slugOf } from '../../common/schemas/datasets/record-ids.ts';
@@ -13,14 +14,32 @@ import type { GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { withEarlierFlags } from './from-adapter-flags.ts';
 import { parseTrainOptions, parse, parseSimulateOptions, withDefaultModel } from './parse-options.ts';
-import { defaultAggregation, isSecure, type Aggregation } from '../../common/wire/aggregation-rule.ts';
+import {
+  defaultAggregation,
+  isSecure,
+  minHospitalsInSum,
+  type Aggregation,
+} from '../../common/wire/aggregation-rule.ts';
 import { studySchema, type TrainOptions } from '../../common/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { requiredText, optionalText } from './read-flags.ts';
-import { expectCombinable, impliesRounds, ruleOf } from '../../common/options/conflicts.ts';
+import { choicesOfCommand, expectCombinable } from '../../common/options/conflicts.ts';
+import { reasonText, refusalsOf } from '../../common/options/combinations/refusals.ts';
+import type { Choices } from '../../common/options/combinations/settings.ts';
+import {
+  decliningFlags,
+  defaultResults,
+  federationDefaults,
+  studyDefaults,
+} from '../../common/options/study-defaults.ts';
+import {
+  asksForUnattested,
+  expectEpsilonCombinable,
+  expectEpsilonUseful,
+  getsDefaultEpsilon,
+} from './default-epsilon.ts';
 import { adapterOptions, trainingOptions } from '../../common/options/table.ts';
 import { countTermsOf } from '../../common/schemas/study/count-terms.ts';
-import { isUnattested } from '../../common/schemas/study/unattested.ts';
 import { withGivenFlags } from '../../workflows/studies/given-adapter.ts';
 import type { FederationOptions } from '../../ml/recipe/facts.ts';
 import type { Proposal } from '../../ml/training/federated/recommend-mode.ts';
@@ -45,13 +64,6 @@ const deadlineFactor = 4;
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'>;
 type Chosen = z.output<typeof studySchema>;
 
-const asksForUnattested = ({ unattested, flower, simulated }: GivenFlags): boolean =>
-  isUnattested({
-    unattested: unattested === true || undefined,
-    flower: flower ?? undefined,
-    isSimulated: simulated === true,
-  });
-
 /** True if the server could isolate a hospital by subtracting the totals of different sets of hospitals. */
 const needsFixedMembers = (chosen: Chosen, aggregation: Aggregation): boolean =>
   asksForUnattested(chosen) && isSecure(aggregation);
@@ -68,23 +80,32 @@ function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number):
   throw failureFor('option-invalid', 'minimumOfOne');
 }
 
-/**
- * Translates `--secure-aggregation` into the `secure` option of `--aggregate`. On Flower it also defaults to synchronous training, the only
- * mode that supports secure aggregation there. `--unattested` implies secure aggregation without clipping, and has the same default.
- */
-function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
-  const { aggregate, flower, unattested, cut, channel } = given;
-  if (secureAggregation !== true && unattested !== true) return given;
-  const words = typeof aggregate === 'string' ? aggregate.split(',').filter((word) => word.trim() !== 'secure') : [];
-  const isInSteps = flower !== undefined || (unattested === true && cut === undefined && channel !== 'pad');
-  if (unattested === true) words.push('unclipped');
-  return { ...(isInSteps && { together: 'steps' }), ...given, aggregate: [...words, 'secure'].join(',') };
+/** A real study stops rather than lose secure aggregation as a side effect of another flag. @throws Failure option-invalid. */
+function expectSecurePossible(choices: Choices, minimum: number | null): void {
+  const [first] = refusalsOf(choices);
+  const reason = first?.reason ?? (minimum !== null && minimum < minHospitalsInSum ? 'secureNeedsThree' : null);
+  if (reason !== 'secureNeedsThree' && reason !== 'flowerAggregates') return;
+  throw new Failure(
+    'option-invalid',
+    `A real study uses secure aggregation. ${reasonText(reason)} To let the server see each hospital’s update, pass ${decliningFlags.secureAggregation}.`,
+  );
 }
 
-/** Expands `--recommended`. A training mode or results that the user chose stay. */
-function withRecommended(given: GivenFlags): GivenFlags {
-  if (given['recommended'] !== true) return given;
-  return { together: 'steps', results: 'pooled', ...given, secureAggregation: true };
+/**
+ * Applies the table of defaults, and checks the result against the table of combinations.
+ * @param hasDefaultEpsilon True if ε is only the default, which then has no say in the training mode.
+ * @throws Failure option-invalid.
+ */
+function withDefaults(asked: Chosen, given: readonly string[], hasDefaultEpsilon: boolean) {
+  const stated = { ...choicesOfCommand(asked, asked.task, given), ...(hasDefaultEpsilon && { epsilon: null }) };
+  const { gaveWay, ...federation } = federationDefaults(stated);
+  const choices = { ...stated, ...federation };
+  if (choices.secureAggregation && !(asked.secureAggregation || asked.aggregate?.secure || asked.unattested))
+    expectSecurePossible(choices, asked.minimum);
+  expectCombinable(choices);
+  if (hasDefaultEpsilon) expectEpsilonCombinable(choices);
+  const chosen: Chosen = { ...asked, ...federation, results: asked.results ?? defaultResults(choices) };
+  return { chosen, gaveWay };
 }
 
 /** Reads the training flags as `cloister train` does, with one pass in each round unless differential privacy needs more. */
@@ -107,16 +128,16 @@ function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): TrainO
   return { ...asked, epsilon, delta, words, open: arePassesOpen ? ['epochs', ...asked.open] : asked.open };
 }
 
-function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
+function federationOf(chosen: Chosen): FederationOptions {
   const { rounds, line, cut, states: format, noise } = chosen;
   return {
     rounds,
     line,
-    together: chosen.together ?? (impliesRounds(chosen, Object.keys(given)) ? 'rounds' : null),
+    together: chosen.together,
     ...(chosen.expectedRows !== null && { expectedRows: chosen.expectedRows * splitNames(chosen.hospitals).length }),
     keepsRounds: chosen.channel === 'pad',
     lacksCoordinator: chosen.flower !== null || chosen.validate !== null,
-    aggregation: ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
+    aggregation: chosen.aggregate ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
     split: cut === null ? null : { cut, format, noise, ...(keepsModelOnServer(chosen) && { keepsModel: true }) },
   };
 }
@@ -170,6 +191,8 @@ type PlannedStudy = {
   readonly line: number;
   /** Warnings about the fields of the schema, such as those that are left out. */
   readonly aboutForm: readonly string[];
+  /** Why the study trains in rounds, although the study office did not choose that. */
+  readonly whyInRounds: string | undefined;
 };
 
 /**
@@ -186,13 +209,27 @@ export async function planStudy(
 ): Promise<PlannedStudy> {
   const { storeRoot } = context;
   const folder = optionalText(flags, 'like');
-  const like = folder === null ? null : await likeRun(await earlierRun(folder, context), flags, storeRoot);
-  const completed = await withEarlierFlags(await withGivenFlags(like?.flags ?? flags, storeRoot), storeRoot);
-  const given = withSecure(withRecommended(completed));
-  const chosen = withDefaultModel(parse(studySchema, given), given);
+  const run = folder === null ? null : await earlierRun(folder, context);
+  const hasDefaultEpsilon = getsDefaultEpsilon(flags) && run?.plan.privacy === undefined;
+  const own = {
+    // Declining differential privacy also cancels the ε of the run.
+    ...(flags['differentialPrivacy'] === false && { epsilon: undefined }),
+    ...flags,
+    ...(hasDefaultEpsilon && { epsilon: String(studyDefaults.epsilon) }),
+  };
+  const like = run && (await likeRun(run, own, storeRoot));
+  const given = await withEarlierFlags(await withGivenFlags(like?.flags ?? own, storeRoot), storeRoot);
+  const parsed = withDefaultModel(parse(studySchema, given), given);
+  // Of the settings that were copied, only a declined default counts as the user's own choice.
+  const stated = [...Object.keys(flags), ...(given['secureAggregation'] === false ? ['secureAggregation'] : [])];
+  const { chosen, gaveWay } = withDefaults(parsed, stated, hasDefaultEpsilon);
+  if (!chosen.simulated && given['task'] === undefined)
+    throw new Failure(
+      'option-invalid',
+      'A real study needs --task and its --labels, or --like to copy both from a run.',
+    );
   const { title, office, purpose, cut, deadline, channel, model, line } = chosen;
-  expectCombinable(chosen, chosen.task, Object.keys(flags));
-  const federation = federationOf(given, chosen);
+  const federation = federationOf(chosen);
   const asked = trainingOf(given, chosen, context);
   const training = like === null ? asked : withNumbersOf(like, asked, federation);
   const { hospitals, ...namesAndCounts } = hospitalsOf(chosen);
@@ -232,6 +269,7 @@ export async function planStudy(
     ...(training.from !== null && { from: training.from }),
   };
   const { recipe, proposal } = await resolveStudyRecipe({ ...training, classes: labels, form, federation });
+  if (hasDefaultEpsilon) expectEpsilonUseful({ ...study, recipe }, chosen.recommended);
   const together = recipe.federation?.steps ? 'steps' : 'rounds';
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
   const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
@@ -251,5 +289,6 @@ export async function planStudy(
     line,
     like,
     aboutForm: notes.map(({ message }) => message),
+    whyInRounds: gaveWay.together,
   };
 }

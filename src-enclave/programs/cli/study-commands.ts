@@ -31,13 +31,13 @@ import { costOfRounds, describeTrainingMode } from '../../reports/describe-train
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
 import { invitedDays } from '../../common/schemas/study/invited-days.ts';
 import { decodeTerms, studyFiles, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { noPolicy, unattestedCautions } from '../../common/schemas/study/unattested.ts';
+import { isUnattested, noPolicy } from '../../common/schemas/study/unattested.ts';
 import { minHospitalsInSum } from '../../common/wire/aggregation-rule.ts';
 import { estimateCost } from '../../workflows/studies/estimate-cost.ts';
 import { usualComputer } from '../../workflows/runs/compute/measure-pace.ts';
 import { describeEstimate } from './describe-cost.ts';
 import { flowerAppWarnings, superLinkFlags } from './flower-flags.ts';
-import { unattestedAdvice } from './unattested-advice.ts';
+import { supports } from '../../common/schemas/tasks/index.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
 import { likeSentence } from '../../common/schemas/study/like-topics.ts';
@@ -73,19 +73,14 @@ function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'fl
 export async function makeStudy(path: string, asked: Invocation): Promise<void> {
   const { isJson, context, print } = asked;
   const { passphraseFile: _stored, officePassphraseFile: _own, plainOfficeKey: _plain, ...given } = asked.given;
-  const { choices, proposal, like, aboutForm, line: megabitsPerSecond } = await planStudy(given, context);
+  const { choices, proposal, like, aboutForm, whyInRounds, line: megabitsPerSecond } = await planStudy(given, context);
   const place = placeFlags(given, choices);
   const aboutAdapter: string[] = [];
   const { terms, folder, wrapping } = await createOffice(path, choices, {
     release: { records: localRecords(asked), warn: (line) => aboutAdapter.push(line) },
     chooseWrapping: async () => await newOfficeWrapping(choices.isSimulated, asked),
   });
-  const warnings = [
-    ...aboutForm,
-    ...aboutAdapter,
-    ...unattestedCautions(terms).map((caution) => `${renderMessage(caution)}.`),
-    ...flowerAppWarnings(given, terms),
-  ];
+  const warnings = [...aboutForm, ...aboutAdapter, ...flowerAppWarnings(given, terms)];
   const advice = unattestedAdvice(terms);
   const { mode, linear, isLinearOnly } = decodeTerms(terms);
   const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, isLinearOnly)];
@@ -115,6 +110,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...describeTerms(terms),
       ...(mode === 'rounds' && linear ? ['', costOfRounds] : []),
       ...reason,
+      ...(whyInRounds === undefined ? [] : ['', `The hospitals train in rounds: ${whyInRounds}`]),
       ...cost,
       ...(differences === null ? [] : ['', renderMessage(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),
@@ -136,6 +132,21 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   );
 }
 
+/** Tells the study office what a server that is not attested changes. */
+function unattestedAdvice(terms: StudyTerms): readonly string[] {
+  if (!isUnattested(terms)) return [];
+  const { flower, counts, privacy, recipe } = decodeTerms(terms);
+  const rehearsal = `cloister simulate --no-words${privacy ? ` --epsilon ${privacy.epsilon}` : ''}`;
+  return [
+    `Give the server’s operator only ${flower ? 'the subfolder “flower”' : 'the server file'}, never this folder or the hospitals’ invitations.`,
+    ...(supports(recipe.task, 'head-first') && counts?.given === undefined
+      ? [
+          `Word features are off, because the server could use them to look up a rare word. To rehearse the study on your own data, use ${rehearsal}.`,
+        ]
+      : []),
+  ];
+}
+
 function padBookAdvice(path: string, terms: StudyTerms): readonly string[] {
   const [usualRows, manyRows] = statedRows(terms);
   const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);
@@ -147,14 +158,12 @@ function padBookAdvice(path: string, terms: StudyTerms): readonly string[] {
   return usual === large ? [command, margin] : [command, margin, rows];
 }
 
-/** Returns a note that the server sees each hospital's update, if the study could use secure aggregation but does not. */
+/** Returns a note that the server sees each hospital's update, if the study has too few hospitals for secure aggregation. */
 function secureAggregationHint(terms: StudyTerms): readonly string[] {
-  const { mode, steps, isSecure, hospitals, flower, counts } = decodeTerms(terms);
-  if (isSecure || counts?.given !== undefined || mode === 'split') return [];
+  const { mode, steps, hospitals, flower, counts } = decodeTerms(terms);
+  if (hospitals.length >= minHospitalsInSum || counts?.given !== undefined || mode === 'split') return [];
   const seen = `${flower ? 'The SuperLink’s operator' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
-  const flags = flower ? '--secure-aggregation' : `--recommended${steps ? '' : ' --mode rounds'}`;
-  const when = hospitals.length < minHospitalsInSum ? ` (requires at least ${minHospitalsInSum} hospitals)` : '';
-  return ['', `${seen}. To reveal only the total of all hospitals, use ${flags}${when}.`];
+  return ['', `${seen}. Secure aggregation would hide that, but needs at least ${minHospitalsInSum} hospitals.`];
 }
 
 const filesToSend = (terms: StudyTerms, { forOperator, invitations }: SentFiles): readonly string[] => [

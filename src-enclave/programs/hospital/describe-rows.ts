@@ -14,7 +14,7 @@ import { isUnattested } from '../../common/schemas/study/unattested.ts';
 import { leakageWarnings } from '../../workflows/runs/evaluation/leakage-result.ts';
 import { textsByPerson } from '../../ml/training/dp/dp-sgd.ts';
 import { formatCount } from '../../reports/format.ts';
-import { deltaFor } from '../../security/privacy/plan-noise.ts';
+import { deltaFor } from '../../common/schemas/dp/dp-plan.ts';
 import { remarks } from '../../common/i18n/en/findings.ts';
 
 export function describeRows({ invitation: { terms, validates }, job, model }: Opened): HospitalEvent[] {

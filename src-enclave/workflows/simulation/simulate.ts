@@ -178,7 +178,11 @@ class Simulation {
  * @throws Failure option-invalid if the user asked for one-time pads where there are no connections.
  */
 function protectionNotes(options: SimulateOptions, hasProcesses: boolean): readonly string[] {
-  const { notes = [] } = options.demoDefaults ?? {};
+  const whyInRounds = options.gaveWay?.together;
+  const notes = [
+    ...(whyInRounds === undefined ? [] : [`The hospitals train in rounds: ${whyInRounds}`]),
+    ...(options.demoDefaults?.notes ?? []),
+  ];
   if (hasProcesses || options.channel !== 'pad') return notes;
   if (isDemoDefault(options, 'channel'))
     return [

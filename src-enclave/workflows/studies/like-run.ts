@@ -59,11 +59,11 @@ function modeOptions({ federation, split, privacy }: Recipe, explicit: Flags): S
   return { rounds, together, ...(explicit['aggregate'] === undefined && optionsOfAggregation(federation.aggregation)) };
 }
 
-/** A study takes only the protections that the user chose, because those of `--demo` would demand pad books and three hospitals. */
+/** A study takes the pads only if the user chose them. It has secure aggregation wherever that is possible, unless the run declined it. */
 function chosenProtections(options: SimulateOptions): StudyOptions {
   return {
     ...(options.channel === 'pad' && !isDemoDefault(options, 'channel') && { channel: 'pad' }),
-    ...(isDemoDefault(options, 'secureAggregation') && { secureAggregation: undefined }),
+    secureAggregation: options.declinesSecureAggregation ? false : undefined,
   };
 }
 
@@ -110,7 +110,9 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       (chosen['cut'] === undefined) === (recipe.split === undefined);
     const inherited = {
       ...(keepsHyperparameters && !recipe.split && { frozenLayers: recipe.frozenLayers }),
-      ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
+      // The expected rows of a study say more about its δ than the rows of the run do.
+      ...(isPrivate &&
+        explicit['expectedRows'] === undefined && { delta: unlessDefault(recipe.privacy?.delta, fallbackDelta) }),
       ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(descriptionsOf(run.plan)) }),
     };
     const { readsMean } = options;

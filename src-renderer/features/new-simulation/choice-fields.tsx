@@ -7,6 +7,7 @@ import {
   defaultModel,
   formRanges,
   secureAggregation,
+  usualMethod,
   simulationChoiceSchema,
   whyRefused,
   type Choices,
@@ -23,7 +24,7 @@ type NumberName = keyof typeof formRanges;
 
 export const initial: SimulationChoice = simulationChoiceSchema.parse({
   model: defaultModel('classification'),
-  method: { kind: 'federated', isMasked: true },
+  method: usualMethod,
 });
 
 export type Fields = z.input<typeof simulationChoiceSchema>;

@@ -85,10 +85,7 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
     schema: form,
     model,
     shielded: isShielded,
-    feasibility: true,
-    results: 'pooled',
-    together: plan && decodePlan(plan).mode === 'rounds' ? 'rounds' : 'steps',
-    secureAggregation: true,
+    together: plan && decodePlan(plan).mode === 'rounds' ? 'rounds' : undefined,
     simulated: !isOwnData,
   });
   return {

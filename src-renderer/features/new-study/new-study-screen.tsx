@@ -12,6 +12,7 @@ import {
   problemsOfForm,
   renderMessage,
   uncopiedFiles,
+  withFormDefaults,
   type FailureRecord,
   type FormProblem,
   type StudyDraft,
@@ -108,7 +109,10 @@ function NewStudy({
   const hasKeystore = useApp(({ vault }) => vault?.isKeystoreAvailable === true);
   const needsPassphrase = drafted?.terms.isSimulated === false && !hasKeystore;
   const form = { ...first, ...changed };
-  const model = useApp(({ models }) => models?.find(({ name }) => name === form.model)) ?? null;
+  const models = useApp((state) => state.models) ?? [];
+  const model = models.find(({ name }) => name === form.model) ?? null;
+  const isEncoder = (named: string): boolean =>
+    !models.some(({ name, isGenerative }) => name === named && isGenerative);
   const cutProblem = useCutProblem(form.method, model);
   const blockedReason = useModelProblem(form) ?? cutProblem;
   const problems = found === null ? [] : [...problemsOfForm(form), ...found];
@@ -188,7 +192,7 @@ function NewStudy({
   const fields = {
     form,
     onChange: (change: Partial<StudyForm>): void => {
-      changeFormDraft(address, change);
+      changeFormDraft(address, withFormDefaults(form, change, isEncoder));
       setFound((before) => before && []);
     },
     errorOf: (field: FormProblem['field']): string | undefined =>

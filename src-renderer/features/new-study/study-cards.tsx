@@ -4,17 +4,17 @@ import { useState, type ReactElement } from 'react';
 import {
   assumedSize,
   choicesOfForm,
-  chooseEpsilon,
-  chooseServing,
   classifiesOneText,
+  epsilonObstacleOf,
   hasFields,
   isBinaryForm,
   isLinearExtractor,
-  labelsOfForm,
   maxExpected,
   minTargetSensitivity,
+  noisyForm,
   reasonText,
   specOf,
+  studyDefaults,
   taskSchema,
   nameInList,
   namesOnLines,
@@ -22,6 +22,7 @@ import {
   isGenerative,
   type StudyForm,
 } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
@@ -76,8 +77,14 @@ export function AboutCard(props: FieldsProps): ReactElement {
   );
 }
 
-/** Resets the settings that are hidden for structured extraction. */
-const withoutTuning = { like: null, maxTokens: null, epsilon: null, method: { kind: 'federated' } } as const;
+/** Resets the settings that are hidden for structured extraction. Only the user may decline the default ε. */
+const withoutTuning = ({ isEpsilonDefault }: StudyForm) =>
+  ({
+    like: null,
+    maxTokens: null,
+    method: { kind: 'federated' },
+    ...(!isEpsilonDefault && { epsilon: null }),
+  }) as const;
 
 export function LearnedCard(props: FieldsProps): ReactElement {
   const { form, onChange, errorOf } = props;
@@ -106,7 +113,7 @@ export function LearnedCard(props: FieldsProps): ReactElement {
             onChange({
               task,
               ...withModel(fittingModel(task, form.model, models), task),
-              ...(hasFields(task) && withoutTuning),
+              ...(hasFields(task) && withoutTuning(form)),
             })
           }
           options={taskSchema.options.map((id) => ({
@@ -131,7 +138,10 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           <ModelSelect
             choices={{ ...choicesOfForm(form), task: form.task, model: form.model }}
             onChange={(model) =>
-              onChange({ ...withModel(model), ...(isLinearExtractor({ task: form.task, model }) && withoutTuning) })
+              onChange({
+                ...withModel(model),
+                ...(isLinearExtractor({ task: form.task, model }) && withoutTuning(form)),
+              })
             }
             help={form.licence === null ? undefined : t('newStudy.modelHelp')}
             error={errorOf('model')}
@@ -260,11 +270,9 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
 
 export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactElement {
   const { t, language } = useTexts();
-  const { task, adapter, together } = form;
   const isSplit = form.method.kind === 'split';
   const isUnattested = form.serving === 'unattested';
   const error = errorOf('epsilon');
-  const hospitals = Math.max(2, namesOnLines(form.hospitals).length);
   return (
     <Card title={t('newStudy.protection')}>
       <div className="stack loose">
@@ -281,7 +289,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
               blockedReason:
                 id === 'sealed'
                   ? whyRefused(
-                      { ...choicesOfForm(form), aggregate: { rule: 'mean' } },
+                      { ...choicesOfForm(form), secureAggregation: false },
                       language,
                       'notSecure',
                       'unattested',
@@ -307,20 +315,18 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
         ) : (
           <EpsilonChoice
             value={form.epsilon}
-            onChange={(epsilon) => onChange(chooseEpsilon(form, epsilon))}
+            onChange={(epsilon) => onChange({ epsilon })}
             people={null}
             isDescribed={form.labels.some(({ meaning }) => meaning.trim() !== '')}
-            trained={{
-              task,
-              labels: labelsOfForm(form).length,
-              adapter,
-              isAsked: choicesOfForm(form).question !== undefined,
-              noise: isSplit ? 'once' : together === 'steps' ? 'shares' : 'each',
-              hospitals,
-            }}
+            trained={noisyForm(form)}
           />
         )}
         {error === undefined ? null : <Verdict kind="failed">{error}</Verdict>}
+        {error === undefined || epsilonObstacleOf(form) === null ? null : (
+          <div>
+            <Button onPress={() => onChange({ epsilon: studyDefaults.epsilon })}>{t('newStudy.keepEpsilon')}</Button>
+          </div>
+        )}
         <ModelOwnerFields form={form} onChange={onChange} errorOf={errorOf} />
       </div>
     </Card>
@@ -335,19 +341,13 @@ export function ServerCard(props: FieldsProps): ReactElement {
   const field = useField(props);
   const usual = addressHere(useApp((state) => state.offices) ?? []);
   const [policyName, setPolicyName] = useState<string>();
-  const [preselected, setPreselected] = useState<Record<'before' | 'after', StudyForm>>();
   const takePolicy = async (file: File): Promise<void> => {
     setPolicyName(file.name);
     onChange({ policy: await file.slice(0, maxPolicyBytes).text() });
   };
   const choose = (serving: StudyForm['serving']): void => {
     const isTyped = form.server !== usual && form.server !== '';
-    // Leaving the unattested server undoes its preselection, unless the user has changed it since.
-    const isUntouched = preselected?.after.epsilon === form.epsilon && preselected.after.adapter === form.adapter;
-    const undone = isUntouched && { epsilon: preselected.before.epsilon, adapter: preselected.before.adapter };
-    const change = chooseServing(form, serving);
-    setPreselected('epsilon' in change ? { before: form, after: { ...form, ...change } } : undefined);
-    onChange({ ...undone, ...change, ...(isTyped ? {} : { server: serving === 'here' ? usual : '' }) });
+    onChange({ serving, ...(isTyped ? {} : { server: serving === 'here' ? usual : '' }) });
   };
   return (
     <Card title={t('common.server')}>

@@ -127,6 +127,7 @@ export const newStudy: Texts<typeof english> = {
     'Der Server ist nicht attestiert. Sein Betreiber sieht die Summen aller Krankenhäuser und das Modell.',
   unattestedNeeds:
     'Dafür sind sichere Aggregation, mindestens drei Krankenhäuser und ein von der Studienleitung unabhängiger Betreiber nötig. Sie können später keine Krankenhäuser hinzufügen. Ohne Differential Privacy kann die Studie nicht weitergehen, wenn eines sie verlässt. Die IT eines Krankenhauses kann solche Studien verbieten.',
+  keepEpsilon: 'Differential Privacy trotzdem verwenden',
   unattestedWithDp:
     'Differential Privacy ist unten ausgewählt, weil nichts anderes begrenzt, was ein unehrlicher Server über eine Person erfährt. Das kostet Genauigkeit.',
   unattestedWithoutDp:
@@ -159,6 +160,12 @@ export const newStudy: Texts<typeof english> = {
       '„{{what}}“ ähnelt einem anderen Namen in der Studie zu sehr. Ergänzen Sie bei einem der beiden den Ort.',
     nameTwice: '{{what}} kommt doppelt vor. Geben Sie jedem Krankenhaus einen eigenen Namen.',
     fewHospitals: 'Geben Sie mindestens zwei Krankenhäuser ein, eines je Zeile.',
+    epsilonTask:
+      'Bei dieser Aufgabe führt Differential Privacy wahrscheinlich zu einem unbrauchbaren Modell. Schalten Sie sie aus oder bestätigen Sie, dass Sie sie verwenden möchten.',
+    epsilonFewPatients:
+      'Differential Privacy braucht in allen Krankenhäusern zusammen etwa {{what}} Patienten, also mehr, als Sie erwarten. Fügen Sie Krankenhäuser hinzu, wählen Sie ein größeres ε, schalten Sie sie aus oder bestätigen Sie, dass Sie sie verwenden möchten.',
+    epsilonUndescribed:
+      'Ohne Definitionen der Labels kann Differential Privacy zu einem unbrauchbaren Modell führen. Definieren Sie die Labels, schalten Sie sie aus oder bestätigen Sie, dass Sie sie verwenden möchten.',
     needsSplit: 'Der Server kann das Modell nur beim Split-Training behalten.',
     needsResults:
       'Validierende Krankenhäuser und der Vergleich brauchen Testergebnisse. Wählen Sie, welche die Studienleitung erhält, oder entfernen Sie beide Optionen.',

@@ -118,6 +118,7 @@ export const newStudy = defineTexts({
   unattestedHelp: 'The server is not attested. Its operator sees the totals of all hospitals and the model.',
   unattestedNeeds:
     'This needs secure aggregation, at least three hospitals and an operator who is independent of the study office. You cannot add hospitals later. Without differential privacy, the study cannot continue if one leaves. A hospital’s IT department may forbid such studies.',
+  keepEpsilon: 'Use differential privacy anyway',
   unattestedWithDp:
     'Differential privacy is selected below, because nothing else bounds what a dishonest server learns about a patient. It costs accuracy.',
   unattestedWithoutDp:
@@ -147,6 +148,12 @@ export const newStudy = defineTexts({
     namesAlike: '“{{what}}” looks too much like another name in the study. Add the town to one of them.',
     nameTwice: '{{what}} appears twice. Give each hospital a unique name.',
     fewHospitals: 'Enter at least two hospitals, one per line.',
+    epsilonTask:
+      'With this task, differential privacy is likely to leave a useless model. Turn it off, or confirm that you want it.',
+    epsilonFewPatients:
+      'Differential privacy needs about {{what}} patients in all hospitals together, which is more than you expect. Add hospitals, choose a larger ε, turn it off, or confirm that you want it.',
+    epsilonUndescribed:
+      'Without definitions of the labels, differential privacy can leave a useless model. Define the labels, turn it off, or confirm that you want it.',
     needsSplit: 'The server can keep the model only in split training.',
     needsResults:
       'Validation-only hospitals and the comparison need test results. Choose which results the study office gets, or remove both options.',

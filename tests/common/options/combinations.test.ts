@@ -12,7 +12,8 @@ import { reasonText, refusalsOf, whyRefused } from '../../../src-enclave/common/
 import { definitionOf, type Setting } from '../../../src-enclave/common/options/combinations/settings.ts';
 import { rules } from '../../../src-enclave/common/options/combinations/table.ts';
 import { simulationChoiceSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
-import { expectCombinable } from '../../../src-enclave/common/options/conflicts.ts';
+import { choicesOfCommand, expectCombinable } from '../../../src-enclave/common/options/conflicts.ts';
+import { federationDefaults } from '../../../src-enclave/common/options/study-defaults.ts';
 import { simulateSchema, studySchema, trainSchema } from '../../../src-enclave/common/options/run-options.ts';
 import {
   choicesOfForm,
@@ -81,13 +82,14 @@ function commandsWith(settings: readonly Setting[]): (() => Promise<unknown>)[] 
       // These two flags name a folder from which `planStudy` takes further settings first.
       if (!/--like|--validate /.test(line)) return await planStudy(study, machine);
       const chosen = parse(studySchema, study);
-      return expectCombinable(chosen, chosen.task, Object.keys(study));
+      const stated = choicesOfCommand(chosen, chosen.task, Object.keys(study));
+      return expectCombinable({ ...stated, ...federationDefaults(stated) });
     };
   });
 }
 
-/** These rules are tested below: only the app can turn secure aggregation off, and a hospital chooses its own executor and hours. */
-const testedBelow = new Set(['unattestedUpdate', 'dpSharesNoise', 'sameWeights', 'splitHours']);
+/** These rules are tested below: a hospital chooses its own executor and hours. */
+const testedBelow = new Set(['sameWeights', 'splitHours']);
 
 it.each(rules.filter(({ reason }) => !testedBelow.has(reason)))(
   'every command refuses $reason',
@@ -178,7 +180,7 @@ describe('the app', () => {
     { together: 'rounds' },
     { epsilon: 3 },
     { serving: 'unattested' },
-    { hospitals: 'ash, birch' },
+    { hospitals: 'ash\nbirch' },
     { validators: 'fir' },
     { results: 'by-hospital' },
     { compareAlone: true },
@@ -203,7 +205,7 @@ describe('the app', () => {
     [{ serving: 'unattested' }, 'unattestedUpdate'],
     [{ epsilon: 3 }, 'dpSharesNoise'],
   ] as const)('does not turn off secure aggregation with %j', (change, reason) => {
-    const choices = { ...choicesOfForm(studyForm(change)), aggregate: { rule: 'mean' } } as const;
+    const choices = { ...choicesOfForm(studyForm(change)), secureAggregation: false };
     expect(whyRefused(choices, 'de', 'notSecure')).toBe(reasonText(reason, 'de'));
   });
 });

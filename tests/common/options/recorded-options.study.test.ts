@@ -63,7 +63,7 @@ async function recordsOf(flags: GivenFlags) {
   const study = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch', licence: 'MIT', rounds: '1', model };
   const terms = await createStudy(
     join(temporaryFolder(), 'study'),
-    (await planStudy({ ...study, ...flags }, context)).choices,
+    (await planStudy({ ...study, simulated: true, ...flags }, context)).choices,
   );
   const report = renderReport([{ kind: 'started', startedAt: '2025-01-01T00:00:00Z', resumed: false, plan }]);
   return {

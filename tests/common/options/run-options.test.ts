@@ -41,7 +41,7 @@ describe('defaults', () => {
     expect(simulate({})).toEqual({
       demo: false,
       question: null,
-      secureAggregation: false,
+      secureAggregation: true,
       channel: 'keystream',
       shielded: false,
       sample: 'pairs',
@@ -55,7 +55,7 @@ describe('defaults', () => {
       patientLevel: false,
       method: 'federated',
       together: null,
-      aggregate: { rule: 'mean', clip: 2 },
+      aggregate: { rule: 'mean', clip: 2, secure: true },
       line: 10,
       cut: null,
       states: 'fp16',

@@ -1,11 +1,6 @@
 import { expect, it } from 'vitest';
 import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
-import {
-  chooseServing,
-  flagsOfForm,
-  problemsOfForm,
-  type StudyForm,
-} from '../../../src-enclave/common/schemas/study/study-form.ts';
+import { flagsOfForm, problemsOfForm, type StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
 import { fakeContext } from '../../programs/cli/support/fake-context.ts';
 import { surgeryDictionary, surgeryForm } from '../../support/filled-forms.ts';
 import { studyForm } from '../../support/study-form.ts';
@@ -58,7 +53,7 @@ it('plans the same study as the equivalent command', async () => {
     adapter: 'head',
     model: form.model,
   };
-  const more = { hospitals: 'St. Anna,Weißensee,Köln', together: 'steps', secureAggregation: true, simulated: true };
+  const more = { hospitals: 'St. Anna,Weißensee,Köln', together: 'steps', results: 'none', simulated: true };
   expect(problemsOfForm(form)).toEqual([]);
   expect(await planStudy(flagsOfForm(form), fakeContext(), ['a', 'b'])).toEqual(
     await planStudy({ ...flags, ...more, labels: 'a,b' }, fakeContext()),
@@ -105,19 +100,6 @@ it('a structured extraction takes its fields from a schema or a given form, and 
   }
 });
 
-it.each<[Partial<StudyForm>, Partial<StudyForm>]>([
-  [{}, { epsilon: 3 }],
-  [
-    { adapter: 'lora', model: 'minilm-notes' },
-    { epsilon: 3, adapter: 'head' },
-  ],
-  [{ epsilon: 8 }, {}],
-  [{ results: 'pooled', compareAlone: true }, {}],
-])('preselects differential privacy for an unattested server where the form allows it: %j', (form, change) => {
-  expect(chooseServing(studyForm(form), 'unattested')).toEqual({ serving: 'unattested', ...change });
-  expect(chooseServing(studyForm(form), 'attested')).toEqual({ serving: 'attested' });
-});
-
 it('passes on a target sensitivity and subgroups only for two labels', async () => {
   const form = studyForm({ targetSensitivity: 90, subgroups: 'female|F, male', results: 'pooled' });
   const { choices } = await planStudy(flagsOfForm(form), fakeContext(), ['no', 'yes']);
@@ -127,16 +109,4 @@ it('passes on a target sensitivity and subgroups only for two labels', async () 
   });
   const labels = named('a', 'b', 'c');
   expect(flagsOfForm({ ...form, labels })).toEqual(flagsOfForm(studyForm({ labels, results: 'pooled' })));
-});
-
-it('gives --recommended the protections of the app’s form, and refuses it where they do not exist', async () => {
-  const { secureAggregation, together, results, ...bare } = flagsOfForm(
-    studyForm({ secureAggregation: true, together: 'steps', results: 'pooled' }),
-  );
-  const plan = async (flags: object) => (await planStudy({ ...bare, ...flags }, fakeContext(), ['no', 'yes'])).choices;
-  const recommended = await plan({ recommended: true });
-  expect(recommended).toEqual(await plan({ secureAggregation, together, results }));
-  expect(recommended).toMatchObject({ ownKeys: true, counts: { results: 'pooled' } });
-  expect((await plan({ recommended: true, together: 'rounds' })).recipe.federation?.mode).toBe('rounds');
-  await expect(plan({ recommended: true, cut: '2' })).rejects.toThrow('A split study has no secure aggregation');
 });

@@ -32,7 +32,6 @@ async function createStudy({ page }: RunningApp, ...options: readonly string[]):
   };
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
   await select(page, ...options);
-  await page.getByText('Count rows and labels first').click();
   await press(page, 'Review terms');
   await press(page, 'Create study');
   await expect(page.getByText('The server runs on this computer')).toBeVisible();

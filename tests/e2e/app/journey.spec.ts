@@ -122,6 +122,7 @@ async function makeStudy(app: RunningApp): Promise<void> {
   await page.getByText('Classification head only', { exact: true }).click();
   await type(page, 'Training hospitals', 'Northfield\nSt. Anna');
   await type(page, 'Validation-only hospitals', 'Lakeside');
+  await page.getByText('Count rows and labels first').click();
   await page.getByText('Simulated, on this computer').click();
   await type(page, 'Server address', `ws://127.0.0.1:${await freePort()}`);
   await press(page, 'Review terms');
@@ -192,7 +193,7 @@ test(
         await makeStudy(office);
         sent = await saved(office, 'Save all…', /-send$/);
       });
-      expect.soft(making).toEqual({ clicks: 7, fields: 7 });
+      expect.soft(making).toEqual({ clicks: 8, fields: 7 });
       const invitation = (hospital: string): string => join(sent, `${hospital}.cloister-study`);
       await effortOf('the office takes part too', page, async () => await takePartToo(office));
 

@@ -102,7 +102,6 @@ async function createStudy({ page }: RunningApp, server: string): Promise<void> 
   };
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
   await page.getByText('Classification head only', { exact: true }).click();
-  await page.getByText('Count rows and labels first').click();
   await press(page, 'Review terms');
   await expect(page.getByText('An unattested server needs at least three training hospitals.').first()).toBeVisible();
   await page.getByLabel('Training hospitals', { exact: true }).fill('ash\nbirch\ncedar');

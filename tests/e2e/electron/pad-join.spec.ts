@@ -87,7 +87,7 @@ test('a hospital joins an unattested study with pads in at most 13 clicks, inclu
   const made = await cloister(
     'office',
     `study real --title ${title} --office Northfield --purpose Triage --hospitals ash,${partners.join()} --recommended ` +
-      `--task classification --labels no,yes --adapter head --expected-rows 100 --channel pad --server ws://${address} --unattested --json`,
+      `--task classification --labels no,yes --adapter head --expected-rows 100 --channel pad --server ws://${address} --unattested --no-differential-privacy --json`,
   );
   const { termsHash } = JSON.parse(made);
   await cloister('office', 'pad issue real drive');

@@ -132,7 +132,6 @@ it('passes the recipe of a simulation on to a study, except for what the form ch
     task: 'pair',
     labels,
     adapter: 'lora',
-    secureAggregation: false,
     serving: 'simulated',
   });
   expect(await api.office.draft(form)).toMatchObject({

@@ -85,7 +85,7 @@ it.each(['long.csv', 'short.csv'])('the three commands have the same recipe for 
   const flags = { batch: '8' };
   const trained = await recipeOf(parseTrainOptions({ ...rowsIn(file), ...flags }, machine()));
   const simulated = await recipeOf(parseSimulateOptions({ ...rowsIn(file), ...virtual, ...flags }, machine()));
-  const study = await studyLike(await runFolder('simulate', file, flags));
+  const study = await studyLike(await runFolder('simulate', file, { ...flags, secureAggregation: false }));
   expect(training(simulated)).toEqual(training(trained));
   expect(training(study.recipe)).toEqual(training(trained));
   expect(study.recipe.federation?.steps?.head).toEqual(simulated.federation?.steps?.head);
@@ -139,7 +139,7 @@ it('plans the head’s steps of the built-in model as a study does, also in 8-bi
     { ...flags, arithmetic: 'int8', out: join(root, 'int8') },
     machine().storeRoot,
   );
-  const { recipe } = (await planStudy({ ...office, ...flags }, machine())).choices;
+  const { recipe } = (await planStudy({ ...office, simulated: true, ...flags }, machine())).choices;
   expect(plan.federation?.headSteps).toEqual(expectDefined(recipe.federation?.steps?.head, 'head steps'));
 });
 
@@ -166,7 +166,7 @@ describe('study --like', () => {
   });
 
   it('lets flags override the run, and reports each difference', async () => {
-    const folder = await runFolder('simulate', 'long.csv', { frozenLayers: '1' });
+    const folder = await runFolder('simulate', 'long.csv', { frozenLayers: '1', secureAggregation: false });
     const differencesWith = async (flags: GivenFlags) => (await studyLike(folder, flags)).differences;
     expect(await differencesWith({ frozenLayers: '0', rank: '2' })).toEqual(['adapter', 'frozenLayers']);
     expect(await differencesWith({ rounds: '5' })).toEqual(['rounds']);
@@ -175,12 +175,12 @@ describe('study --like', () => {
       expect.arrayContaining(['adapter', 'frozenLayers', 'learningRates']),
     );
     expect(await differencesWith({ cut: '1' })).toContain('mode');
-    expect((await studyLike(folder, { epsilon: '3' })).terms.recipe.adapter).toBe('head');
+    expect((await studyLike(folder, { epsilon: '3', secureAggregation: true })).terms.recipe.adapter).toBe('head');
   });
 
   it('reports what a study cannot take from a run of train', async () => {
     const folder = await runFolder('train', 'long.csv', { patience: '2', weights: 'int8', words: false });
-    expect((await studyLike(folder)).differences).toEqual(['mode', 'patience', 'weights']);
+    expect((await studyLike(folder)).differences).toEqual(['mode', 'batch', 'patience', 'weights']);
   });
 
   it('refuses a folder without a run, and a model that has changed', async () => {
@@ -209,7 +209,7 @@ describe('study --like', () => {
 
 describe('--frozen-layers', () => {
   const studyWith = async (flags: GivenFlags) =>
-    (await planStudy({ ...office, model, ...flags }, machine())).choices.recipe;
+    (await planStudy({ ...office, simulated: true, model, ...flags }, machine())).choices.recipe;
 
   it.each([0, 1])('freezes %i layers in all three commands', async (layers) => {
     const flags = { ...rowsIn('long.csv'), frozenLayers: String(layers) };

@@ -14,14 +14,13 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const parse = (flags: GivenFlags) => parseSimulateOptions(flags, { cores: 1, storeRoot: '' });
 
-it('leaves the mode open with the new protection flags, and selects rounds with the released ones', () => {
+it('leaves the mode open with the protection flags', () => {
   expect(parse({ secureAggregation: true, channel: 'pad', shielded: true })).toMatchObject({
     together: null,
     aggregate: { secure: true },
     channel: 'pad',
     shielding: 'book',
   });
-  for (const flags of [{ aggregate: 'secure' }, { method: 'shielded' }]) expect(parse(flags).together).toBe('rounds');
 });
 
 it('gives the app’s demo the same options, without a time budget', () => {
@@ -43,6 +42,7 @@ it.each([
   [{ method: 'split' }, false],
   [{ aggregate: 'median' }, false],
   [{ batch: '8' }, false],
+  [{ secureAggregation: false }, false],
 ])('keeps the mode of %j, and says so if that turns secure aggregation off', (flags, isOn) => {
   const options = parse({ demo: true, ...flags });
   const { together, batch } = parse(flags);
@@ -66,7 +66,12 @@ it('refuses a protection that was asked for and cannot be applied', async () => 
 
 it('adds no protection to a run of an earlier release', async () => {
   const resume = temporaryFolder();
-  const earlier = { ...parse({}), secureAggregation: undefined, channel: undefined, shielded: undefined };
+  const earlier = {
+    ...parse({ secureAggregation: false }),
+    secureAggregation: undefined,
+    channel: undefined,
+    shielded: undefined,
+  };
   writeFileSync(join(resume, 'options.json'), JSON.stringify(earlier));
   const { options } = await chosenOptions(parse({ demo: true, resume }));
   expect([options.channel, isSecure(options.aggregate)]).toEqual(['keystream', false]);

@@ -34,7 +34,7 @@ it('keeps the real names of hospitals in the signed terms, and invites by name',
 
 it('adds no names to terms with plain identifiers, and refuses the sample in a real study of text pairs', async () => {
   const folder = temporaryFolder();
-  await run(folder, 'study', 'real', ...about, '--hospitals', 'ash,birch');
+  await run(folder, 'study', 'real', ...about, '--hospitals', 'ash,birch', '--task', 'pair', '--labels', 'false,true');
   const office = readOfficeFolder(join(folder, 'real'));
   expect(office.terms).toMatchObject({ isSimulated: false, recipe: { task: 'pair' } });
   expect(office.terms).not.toHaveProperty('names');

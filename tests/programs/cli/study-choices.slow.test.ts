@@ -20,7 +20,7 @@ it.each(taskNames.filter((task) => supports(task, 'fine-tuning')))(
 
 it('records the meanings of labels, and refuses a meaning for an unknown label', async () => {
   const choose = async (meanings: string) =>
-    (await planStudy({ ...study, labels: 'yes,no', meanings }, fakeContext())).choices;
+    (await planStudy({ ...study, task: 'pair', labels: 'yes,no', meanings }, fakeContext())).choices;
   expect((await choose('yes=CAM = positive, any day; no=never;')).meanings).toEqual({
     yes: 'CAM = positive, any day',
     no: 'never',

@@ -36,7 +36,7 @@ it('says whether a size is assumed, stated by the office or the hospital’s own
 
 it.each<GivenFlags>([
   {},
-  { together: 'steps', unattested: true },
+  { together: 'steps', unattested: true, differentialPrivacy: false },
   { together: 'steps', epsilon: '3' },
   { task: 'spans', together: 'steps' },
   { task: 'multi-label', adapter: 'head', together: 'steps' },

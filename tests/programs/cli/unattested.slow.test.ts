@@ -26,7 +26,7 @@ async function inNewFolder() {
   };
   const model = `--model ${await writeTinyModel(join(folder, 'tiny'))} --licence none`;
   const about =
-    '--title Wards --office Office --purpose Test --task classification --labels no,yes --hospitals ash,birch,cedar,elm';
+    '--title Wards --office Office --purpose Test --task classification --labels no,yes --hospitals ash,birch,cedar,elm --no-differential-privacy';
   writeFileSync(join(folder, 'app.fab'), 'PK cloister_flower/identity.py');
   writeFileSync(join(folder, 'old.fab'), 'PK');
   const common = `study wards ${about} ${model}`;
@@ -90,7 +90,7 @@ async function create(flags: string) {
   return { ...made, ...invited, text: describeTerms(invited.invitation.terms).join('\n') };
 }
 
-it.each([ownServer, `${flower} --secure-aggregation`])(
+it.each([ownServer, flower])(
   'gives every server without attestation the same defaults, cautions and advice: %s',
   async (flags) => {
     const { terms, text, warnings, advice } = await create(flags);
@@ -102,40 +102,32 @@ it.each([ownServer, `${flower} --secure-aggregation`])(
     expect([terms.mayAddHospitals, drawsFromAll(terms), warnings]).toEqual([undefined, true, []]);
     expect(text).toMatch(/a dishonest operator[^]*independent of the study office[^]*every sum needs all hospitals/);
     expect(text).not.toMatch(/enclave|departs from the rules/);
-    expect(advice.join(' ')).toMatch(/Recommended: .* --epsilon 3.* lowered accuracy/);
+    expect(advice.join(' ')).toMatch(/Word features are off.* cloister simulate --no-words\./);
   },
 );
 
 it.each([
-  ['--together rounds', 'no secure aggregation'],
-  ['--hospitals ash,birch', 'no secure aggregation'],
-  ['--minimum 2', 'no secure aggregation'],
-  ['--rounds 3', 'no secure aggregation'],
+  ['--no-secure-aggregation', 'no secure aggregation'],
+  ['--no-secure-aggregation --hospitals ash,birch', 'no secure aggregation'],
   ['--secure-aggregation --minimum 3', 'can leave out a hospital'],
   ['--secure-aggregation --targets q,embeddings', 'word embeddings'],
   ['--secure-aggregation --together steps --aggregate most-rows:50', 'caps each hospital’s weight'],
-])('accepts %s on Flower, and warns the office and the hospitals', async (flags, risk) => {
+])('accepts %s on Flower, with a caution in the terms', async (flags, risk) => {
   const { terms, text, warnings, invitation, officeKey } = await create(`${flower} ${flags}`);
-  expect(warnings).toEqual([expect.stringContaining(risk)]);
+  expect(warnings).toEqual([]);
   expect(text).toMatch(new RegExp(`Caution +This study departs .*${risk}`));
   expect(text.includes('sends data only with secure aggregation')).toBe(terms.steps !== undefined);
   expect(terms.flower?.officeKey).toBe(officeKey);
   expect(invitation.membership).toBeDefined();
 });
 
-it('needs only three hospitals in a sum on Flower with differential privacy', async () => {
-  const { terms, warnings, advice } = await create(`${flower} --secure-aggregation --epsilon 3`);
-  expect([terms.minimumHospitals, warnings]).toEqual([3, []]);
-  expect(advice.join(' ')).not.toContain('Recommended');
-});
-
 it('warns about a Flower app that does not check its nodes', async () => {
-  const { warnings } = await create(`${flower} --flower old.fab --together rounds`);
+  const { warnings } = await create(`${flower} --flower old.fab --no-secure-aggregation`);
   expect(warnings).toContainEqual(expect.stringContaining('any node of the SuperLink'));
 });
 
-it('keeps the defaults of a simulated study on Flower', async () => {
-  const { terms, warnings, advice } = await create(`${flower} --simulated`);
+it('keeps a simulated study in rounds on Flower open to every node', async () => {
+  const { terms, warnings, advice } = await create(`${flower} --simulated --rounds 3`);
   expect(terms).toMatchObject({ aggregation: 'fedavg', minimumHospitals: 2, mayAddHospitals: true });
   expect([terms.flower?.officeKey, warnings, advice]).toEqual([undefined, [], []]);
 });

@@ -118,7 +118,8 @@ it.each([
 });
 
 it('records the token limit in the terms of a study', async () => {
-  const about = '--title T --office O --purpose P --hospitals ash,birch --server ws://127.0.0.1:7443 --simulated';
+  const about =
+    '--title T --office O --purpose P --hospitals ash,birch --server ws://127.0.0.1:7443 --simulated --results none';
   const words = `study pilot ${about} --task generation --model tiny --licence MIT`.split(' ');
   expect((await cliHere(words, folder, join(folder, 'store'))).exitCode).toBe(0);
   const terms = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'pilot', 'study.json'), 'utf8')));

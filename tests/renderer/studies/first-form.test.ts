@@ -1,6 +1,13 @@
 import { expect, it } from 'vitest';
 import { firstForm, repeatedForm } from '../../../src-renderer/features/new-study/first-form.ts';
 import { fittingModel, misfitOf } from '../../../src-renderer/features/new-simulation/model-fit.ts';
+import { withFormDefaults } from '../../../src-enclave/common/schemas/study/form-defaults.ts';
+import { problemsOfForm, type StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
+import { changedFields } from '../../../src-enclave/common/schemas/study/term-differences.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planForm } from '../../../src-enclave/programs/office/plan-form.ts';
+import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { emptyState } from '../../support/screens/app-double.ts';
 import { datasetEntry } from '../../support/screens/data-samples.ts';
 import { rolesOfHospital } from '../../../src-renderer/app/study-roles.ts';
@@ -81,3 +88,38 @@ it('finds the model of a repeated study by its hash', () => {
   const models = emptyState().models.map((model) => ({ ...model, name: 'our-copy', sha256: terms.model.sha256 }));
   expect(repeatedForm(terms, atCedar, { ...repetition, models }).model).toBe('our-copy');
 });
+
+it.each([
+  ['attested', {}],
+  ['simulated', { simulated: true }],
+  ['unattested', { unattested: true }],
+] as const)(
+  'gives the terms of the command line to a study with only the required answers: %s',
+  async (serving, flags) => {
+    const machine = { cores: 1, storeRoot: temporaryFolder(), runsRoot: '' };
+    const about = { title: 'Clots', office: 'Office', purpose: 'To find clots.' };
+    const first = firstForm({ run: null, plan: null, card: null, finding: null, records: [], offices: [], models: [] });
+    // Only differential privacy needs a description.
+    const meaning = serving === 'unattested' ? 'thrombosis' : '';
+    const labels = [
+      { name: 'no', meaning: '' },
+      { name: 'yes', meaning },
+    ];
+    const answers = {
+      ...about,
+      labels,
+      hospitals: 'ash\nbirch\ncedar',
+      serving,
+      server: 'wss://example.org',
+      policy: '{}',
+    };
+    const form: StudyForm = { ...first, ...withFormDefaults(first, answers, () => true) };
+    expect(problemsOfForm(form)).toEqual([]);
+    const learned = { task: 'classification', labels: 'no,yes', ...(meaning && { meanings: `yes=${meaning}` }) };
+    const typed = await planStudy({ ...about, ...learned, hospitals: 'ash,birch,cedar', ...flags }, machine);
+    const inApp = await createStudy(null, (await planForm(form, machine)).choices);
+    const inTerminal = await createStudy(null, typed.choices);
+    expect(changedFields(inApp, inTerminal)).toEqual([]);
+    expect([inApp.id, inApp.initialAdapter]).toEqual([inTerminal.id, inTerminal.initialAdapter]);
+  },
+);

@@ -38,6 +38,7 @@ import { cliHere } from '../cli-here.ts';
 import { flowerBundle, openFlowerRounds, openSuperLink } from '../flower-rounds.ts';
 import { writeTinyModel } from '../tiny-model.ts';
 import { deriveFolderKey } from '../../../src-enclave/common/base/sealed-folders.ts';
+import { onlyStatedProtections } from '../stated-protections.ts';
 import { wordsOf } from '../command-words.ts';
 
 export type StudyToRecord = {
@@ -201,7 +202,7 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
   const server = `--server ${flags.includes('--flower') ? 'http' : 'ws'}://127.0.0.1:1`;
   const task = `--task classification --labels north,south --model ${model}`;
   const made = await cliHere(
-    wordsOf(`study study ${about} ${server} ${task} ${flags}`),
+    onlyStatedProtections(wordsOf(`study study ${about} ${server} ${task} ${flags}`)),
     folder,
     join(folder, 'office'),
   );

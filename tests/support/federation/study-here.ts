@@ -12,6 +12,7 @@ import { fakeContext } from '../../programs/cli/support/fake-context.ts';
 import { cliHere, inFolder } from '../cli-here.ts';
 import { flagsOf } from '../combinations.ts';
 import type { RealStudy } from '../real-study.ts';
+import { onlyStatedProtections } from '../stated-protections.ts';
 import { serveRecordedStudy } from './recorded-study.ts';
 
 /** Returns the job that `join` would give to the hospital's process. */
@@ -30,7 +31,7 @@ export async function runStudyHere({ folder, study, hospitals }: Pick<RealStudy,
   const names = Object.keys(hospitals);
   const about = `--title Study --office Office --purpose Test --hospitals ${names.join()} --simulated`.split(' ');
   const words = ['study', 'study', ...about, '--server', 'ws://127.0.0.1:1', ...study];
-  const created = await cliHere(words, folder, join(folder, 'store'));
+  const created = await cliHere(onlyStatedProtections(words), folder, join(folder, 'store'));
   expect(created.exitCode, created.lines.at(-1)).toBe(0);
   const jobs = new Map<string, object>();
   for (const [name, flags] of Object.entries(hospitals)) jobs.set(name, await jobOf(folder, name, flags));

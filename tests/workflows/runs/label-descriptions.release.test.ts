@@ -84,7 +84,7 @@ it('a private head finds a described condition in a list of past conditions', as
 
 it('a simulation in rounds keeps its descriptions when it resumes without the flag', async () => {
   const folder = temporaryFolder();
-  const command = 'simulate --hospitals 3 --partition iid --no-local --epsilon 3 --out run'.split(' ');
+  const command = 'simulate --hospitals 3 --partition iid --no-local --mode rounds --epsilon 3 --out run'.split(' ');
   const words = [...command, ...writeNotes(folder), ...binary, ...described];
   const stopped = await runHere(words, folder, (event) => event.kind === 'step' && event.step === 5);
   expect(stopped.exitCode).toBe(130);

@@ -21,7 +21,7 @@ const together = 'simulate --hospitals 3 --partition iid --no-local';
 
 it.each([
   ['train', 1],
-  [`${together} --together rounds`, 8],
+  [`${together} --together rounds --no-secure-aggregation`, 8],
   [`${together} --together steps`, 3],
   [`${together} --method split`, 8],
 ] as const)('%s takes the steps of the recipe at ε %i, also when it is stopped and resumed', async (words, epsilon) => {
@@ -46,7 +46,7 @@ it.each([
   expect(events).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'positives-few' }));
 });
 
-it.each(['', ' --together steps', ' --cut 3'])('a study has the same recipe with --epsilon 8%s', async (flags) => {
+it.each(['', ' --together rounds', ' --cut 3'])('a study has the same recipe with --epsilon 8%s', async (flags) => {
   const folder = temporaryFolder();
   const words = `study pilot --title T --office O --purpose P --hospitals ash,birch,cedar --simulated --epsilon 8${flags}`;
   expect((await cliHere(words.split(' '), folder, join(folder, 'store'))).exitCode).toBe(0);

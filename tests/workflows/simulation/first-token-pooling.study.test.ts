@@ -60,7 +60,15 @@ it('the terms of a study decide the pooling, and not the files that a hospital h
   writeFiles(join(declaring, 'tiny'), firstTokenFiles);
   const termsIn = async (folder: string) => {
     const model = await writeTinyModel(join(folder, 'tiny'));
-    const flags = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch', model, licence: 'none' };
+    const flags = {
+      title: 'T',
+      office: 'O',
+      purpose: 'P',
+      hospitals: 'ash,birch',
+      model,
+      licence: 'none',
+      simulated: true,
+    };
     return await createStudy(null, (await planStudy(flags, { cores: 1, storeRoot: join(folder, 'store') })).choices);
   };
   const [first, mean] = [await termsIn(declaring), await termsIn(plain)];

@@ -119,7 +119,8 @@ async function inRounds({ prepared, options, rule }: Ready, attack: string | nul
 }
 
 /** Prepares eight hospitals. The output of the frozen layers is computed once for all attacks. */
-async function prepareHospitals(given: object, rule = defaultAggregation): Promise<Ready> {
+async function prepareHospitals(flags: object, rule = defaultAggregation): Promise<Ready> {
+  const given = { ...flags, secureAggregation: false };
   const choices = simulateSchema.parse({ hospitals: 8, partition: 'iid', maxTokens: 48, cut: 3, ...given });
   const around = { cores: 2, storeRoot: temporaryFolder(), given: Object.keys(given) };
   const options = resolveRunOptions('simulate', choices, around);

@@ -1,10 +1,6 @@
 // German reasons why settings cannot be combined (combinations/table.ts). The app shows them too, so they name no flags.
 
 export const combinations = {
-  recommendedSplit:
-    'Im Split-Training gibt es keine sichere Aggregation. Wählen Sie stattdessen nur die gepoolten Ergebnisse.',
-  recommendedFlower:
-    'Eine Studie auf Flower hat keine gepoolten Ergebnisse. Wählen Sie stattdessen nur die sichere Aggregation.',
   linearIsFitted:
     'Der lineare Extraktor wird in einer Stufe angepasst. Fine-Tuning gibt es nur für ein generatives Modell.',
   linearIsExact:
@@ -78,6 +74,7 @@ export const combinations = {
   ownServerOnly: 'Dies ist nur auf Cloisters eigenem Server implementiert.',
   flowerAggregates:
     'Die Flower-Server-App aggregiert Runden nach ihrer eigenen Strategie. Sichere Aggregation braucht auf Flower synchrones Training.',
+  flowerNeedsSums: 'Auf Flower gibt es synchrones Training nur mit sicherer Aggregation.',
   flowerTensors: 'Die Flower-App speichert die trainierten Tensoren ohne Umwandlung, und PEFT könnte sie nicht laden.',
   validationOnly: 'Eine Validierungsstudie trainiert kein Modell.',
 };

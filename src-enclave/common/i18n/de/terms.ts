@@ -33,6 +33,7 @@ export const terms = {
     result: 'Ergebnis',
     counts: 'Zahlen',
     cost: 'Genauigkeit',
+    declined: 'Abgewählt',
     caution: 'Vorsicht',
     people: 'Patienten',
     privacy: 'Schutz',
@@ -155,6 +156,13 @@ export const terms = {
     'eine Runde kann mit dem Update eines einzigen Krankenhauses enden, das alle anderen dann unverändert erhalten',
   wordTable:
     'die Wort-Embeddings werden trainiert: Wer den Adapter hat, kann erkennen, welche Wörter in den Texten standen',
+  declined: {
+    list: 'diese Studie verzichtet auf folgende Voreinstellungen: {{defaults, list}}',
+    secureAggregation: 'sichere Aggregation',
+    together: 'synchrones Training',
+    results: 'gepoolte Testergebnisse',
+    epsilon: 'Differential Privacy',
+  },
   noNoise:
     'diese Studie verwendet keine Differential Privacy. Das Gesendete und das Modell können Informationen über einzelne Patienten preisgeben',
   noise:

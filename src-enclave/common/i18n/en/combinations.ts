@@ -1,8 +1,6 @@
 // English reasons why settings cannot be combined (combinations/table.ts). The app shows them too, so they name no flags.
 
 export const combinations = {
-  recommendedSplit: 'A split study has no secure aggregation. Choose only pooled results instead.',
-  recommendedFlower: 'A study on Flower has no pooled results. Choose only secure aggregation instead.',
   linearIsFitted: 'The linear extractor is fitted in one stage. Only a generative model is fine-tuned.',
   linearIsExact:
     'The linear extractor is fitted on exact sums. Only a generative model can extract with differential privacy.',
@@ -66,6 +64,7 @@ export const combinations = {
   ownServerOnly: 'This is implemented only on Cloister’s own server.',
   flowerAggregates:
     'The Flower server app aggregates rounds by its own strategy. Secure aggregation on Flower needs synchronous training.',
+  flowerNeedsSums: 'On Flower, synchronous training is implemented only with secure aggregation.',
   flowerTensors: 'The Flower app saves the trained tensors unconverted, and PEFT could not load them.',
   validationOnly: 'A validation study does not train a model.',
 };

@@ -34,6 +34,7 @@ export const terms = {
     result: 'Result',
     counts: 'Counts',
     cost: 'Accuracy',
+    declined: 'Declined',
     caution: 'Caution',
     people: 'Patients',
     privacy: 'Privacy',
@@ -148,6 +149,13 @@ export const terms = {
   eachGave: 'how many rows each hospital trained on, any mean loss that it sent,',
   alone: 'a round can end with only one hospital’s update, which all the others then receive unchanged',
   wordTable: 'the word embeddings are trained, so anyone who has the adapter can tell which words were in the texts',
+  declined: {
+    list: 'this study does without these defaults: {{defaults, list}}',
+    secureAggregation: 'secure aggregation',
+    together: 'synchronous training',
+    results: 'pooled test results',
+    epsilon: 'differential privacy',
+  },
   noNoise:
     'this study does not use differential privacy. What you send, and the model, may reveal information about individual patients',
   noise:

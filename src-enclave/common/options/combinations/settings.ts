@@ -22,6 +22,7 @@ type Values = {
   method: string;
   together: 'steps' | 'rounds';
   aggregate: AggregationRule;
+  secureAggregation: boolean;
   shielded: boolean;
   engine: string;
   weights: string;
@@ -42,7 +43,6 @@ type Values = {
   jsonFields: string;
   subgroups: string;
   targetSensitivity: number;
-  recommended: boolean;
   validate: string;
   like: string;
   batch: number;
@@ -90,7 +90,7 @@ const tuningOptions = [
   'epochs batch learningRate headLearningRate warmup weightDecay patience rounds budget',
 ].flatMap((names) => names.split(' '));
 
-const countOptions = ['results', 'compareAlone', 'jsonFields', 'subgroups', 'validators', 'validate'] as const;
+export const countOptions = ['results', 'compareAlone', 'jsonFields', 'subgroups', 'validators', 'validate'] as const;
 
 const isFew = (count: number | null | undefined): boolean => !!count && count < minHospitalsInSum;
 
@@ -130,8 +130,7 @@ const definitions = {
   // A validation study is stored as one with rounds, although it does not train.
   rounds: {
     title: 'training in rounds',
-    chosenBy: ({ together, flower, validate }) =>
-      !validate && (together ? together === 'rounds' && '--mode rounds' : Boolean(flower) && 'training in rounds'),
+    chosenBy: (choices) => choices.together === 'rounds' && !choices.validate && !splitFlag(choices) && '--mode rounds',
   },
   split: { title: 'split training', chosenBy: splitFlag },
   aggregate: {
@@ -162,8 +161,7 @@ const definitions = {
   quantised: flag('--weights int8 or int4', ({ weights }) => weights && weights !== 'stored'),
 
   secure: phrase('secure aggregation', ({ aggregate }) => aggregate?.secure),
-  // The command line turns secure aggregation on wherever the table requires it, so only the app can run into this setting.
-  notSecure: phrase('turning off secure aggregation', ({ aggregate }) => aggregate && !aggregate.secure),
+  notSecure: flag('--no-secure-aggregation', ({ secureAggregation }) => secureAggregation === false),
   dp: flag('--epsilon', ({ epsilon }) => epsilon),
 
   pad: flag('--channel pad', ({ channel }) => channel === 'pad'),
@@ -182,14 +180,13 @@ const definitions = {
   feasibility: flag('--feasibility', ({ feasibility }) => feasibility),
   results: {
     title: '`--results` and the options that imply it',
-    chosenBy: (choices) => countOptions.filter((name) => choices[name]).map(flagOf)[0],
+    chosenBy: (choices) => countOptions.filter((name) => choices[name] && choices[name] !== 'none').map(flagOf)[0],
   },
   byHospital: flag('--results by-hospital', ({ results }) => results === 'by-hospital'),
   compareAlone: flag('--compare-alone', ({ compareAlone }) => compareAlone),
   validators: flag('--validators', ({ validators }) => validators),
   validate: flag('--validate', ({ validate }) => validate),
   targetSensitivity: flag('--target-sensitivity', ({ targetSensitivity }) => targetSensitivity),
-  recommended: flag('--recommended', ({ recommended }) => recommended),
   like: flag('--like', ({ like }) => like),
   batch: flag('--batch', ({ batch }) => batch),
   folds: flag('--folds', ({ folds }) => folds),

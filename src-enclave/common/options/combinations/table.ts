@@ -26,15 +26,11 @@ const tasksWithout = (feature: Feature): AnyOf => taskNames.filter((task) => !su
 
 /** If several rules apply, the first one is reported. */
 export const rules: readonly Rule[] = [
-  // These come first, because other rules would name the settings that `--recommended` stands for.
-  inherent('recommendedSplit', ['recommended'], ['split']),
-  notImplemented('recommendedFlower', ['recommended'], ['flower']),
-
   // Tasks
   inherent('linearIsFitted', ['tuning'], ['linearExtractor']),
   inherent('linearIsExact', ['dp'], ['linearExtractor']),
   inherent('linearReadsWords', ['noWords', 'maxTokens', 'shielded'], ['linearExtractor']),
-  notImplemented('linearNeedsSums', ['rounds', 'roundRule', 'pad'], ['linearExtractor']),
+  notImplemented('linearNeedsSums', ['roundRule', 'rounds', 'pad'], ['linearExtractor']),
   notImplemented('formFromSchema', ['like'], ['fields']),
   inherent('noHead', [...taskNames.filter(isGenerative), 'generativeExtractor'], ['head']),
   notImplemented('foldsNeedHead', tasksWithout('folds'), ['folds']),
@@ -95,6 +91,7 @@ export const rules: readonly Rule[] = [
   // Flower and validation studies
   notImplemented('ownServerOnly', ['fields', 'split', 'pad', 'feasibility', 'results', 'modelForOffice'], ['flower']),
   notImplemented('flowerAggregates', ['aggregate'], ['flower'], ['rounds']),
+  notImplemented('flowerNeedsSums', ['notSecure'], ['flower'], ['steps']),
   notImplemented('flowerTensors', ['dora', 'projection', 'spf'], ['flower'], ['steps']),
   inherent('validationOnly', ['like', 'feasibility', 'compareAlone', 'validators', 'dp', 'split'], ['validate']),
 ];

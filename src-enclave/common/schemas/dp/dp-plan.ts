@@ -8,6 +8,11 @@ const share = z.number().positive().max(1);
 /** The default δ, used if the user chooses none and the number of people is not known. */
 export const fallbackDelta = 1e-5;
 
+/** Returns the default δ: at most `fallbackDelta`, and at most 1 / (10 · people), rounded down to a power of ten. */
+export function deltaFor(people: number): number {
+  return Math.min(fallbackDelta, 10 ** -Math.ceil(Math.log10(10 * people)));
+}
+
 /** An ε as the user chooses it. A smaller value gives stronger privacy. */
 export const epsilonSchema = z.number().min(0.01).max(1000);
 

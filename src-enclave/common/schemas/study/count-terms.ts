@@ -94,7 +94,7 @@ export function minTestRows(terms: Terms, topic: CountTopic, hospital: string): 
 
 type Chosen = {
   readonly feasibility: boolean;
-  readonly results: CountTerms['results'] | null;
+  readonly results: CountTerms['results'] | 'none' | null;
   readonly compareAlone: boolean;
   readonly jsonFields: string | null;
   readonly subgroups?: string | null;
@@ -109,8 +109,9 @@ const namesIn = (list: string, separator: string): string[] => [
 /** Builds the `counts` part of the terms from the options. `given.name` holds the adapter's path until the study is created. */
 export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
   const { feasibility, compareAlone, jsonFields, subgroups = null, validators, validate } = chosen;
+  const asked = chosen.results === 'none' ? null : chosen.results;
   const results =
-    chosen.results ?? (compareAlone || (jsonFields ?? subgroups ?? validators ?? validate) !== null ? 'pooled' : null);
+    asked ?? (compareAlone || (jsonFields ?? subgroups ?? validators ?? validate) !== null ? 'pooled' : null);
   if (!feasibility && results === null) return {};
   return {
     counts: {

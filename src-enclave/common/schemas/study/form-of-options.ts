@@ -1,6 +1,7 @@
 // Fills the app's form for a new study from the options of `cloister study`. It is the inverse of `optionsOfForm`.
 
 import { builtInLicence, generalModel, isBuiltInModel } from '../../options/built-in-models.ts';
+import { studyDefaults } from '../../options/study-defaults.ts';
 import { hasFields } from '../tasks/index.ts';
 import { hiddenOptionsOf } from './hidden-options.ts';
 import { splitNames } from './name-lists.ts';
@@ -11,7 +12,7 @@ const onLines = (names = ''): string => splitNames(names).join('\n');
 
 /** Returns a form without a server address. Each option goes into its field, or else into `hidden`. */
 export function formOfOptions(options: StudyOptions): StudyForm {
-  const { task = 'classification', model = generalModel, labels = [], cut, licence } = options;
+  const { task = 'classification', model = generalModel, adapter = 'lora', labels = [], cut, licence } = options;
   const meanings = new Map(Object.entries(options.meanings ?? {}));
   const fields: Required<Omit<StudyForm, 'hidden'>> = {
     title: options.title ?? '',
@@ -25,7 +26,8 @@ export function formOfOptions(options: StudyOptions): StudyForm {
     question: options.question,
     model,
     licence: isBuiltInModel(model) && (licence ?? builtInLicence) === builtInLicence ? null : (licence ?? ''),
-    adapter: options.adapter ?? 'lora',
+    adapter,
+    isAdapterDefault: adapter === (options.epsilon === undefined ? 'lora' : 'head') && options.question === undefined,
     method:
       cut === undefined
         ? { kind: options.shielded ? 'shielded' : 'federated' }
@@ -37,17 +39,18 @@ export function formOfOptions(options: StudyOptions): StudyForm {
     expectedRows: options.expectedRows,
     expectedTokens: options.expectedTokens,
     feasibility: options.feasibility === true,
-    results: options.results ?? 'none',
+    results: options.results ?? studyDefaults.results,
     compareAlone: options.compareAlone === true,
     jsonFields: options.jsonFields,
     subgroups: options.subgroups,
     targetSensitivity: options.targetSensitivity,
-    together: options.together ?? 'steps',
+    together: options.together ?? studyDefaults.together,
     // A split study has no secure aggregation, but gets it if the user chooses another method.
-    secureAggregation: options.secureAggregation === true || cut !== undefined,
+    secureAggregation: options.secureAggregation ?? studyDefaults.secureAggregation,
     modelFor: options.modelFor,
     queryLimit: options.queryLimit,
     epsilon: options.epsilon ?? null,
+    isEpsilonDefault: false,
     serving: options.simulated ? 'here' : options.unattested ? 'unattested' : 'attested',
     server: '',
     policy: null,

@@ -108,7 +108,7 @@ export function choicesOfOptions({ shielded, cut, ...options }: StudyOptions): C
     ...options,
     command: 'study',
     method: cut === undefined ? (shielded ? 'shielded' : 'federated') : 'split',
-    aggregate: rule && { ...rule, ...((secureAggregation ?? unattested) && { secure: true }) },
+    aggregate: rule && { ...rule, ...((secureAggregation || unattested) && { secure: true }) },
     targets: targets?.split(','),
     hospitals: countOf(options.hospitals),
     validators: countOf(options.validators),

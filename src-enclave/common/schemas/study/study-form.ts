@@ -6,7 +6,6 @@ import type { Choices, Setting } from '../../options/combinations/settings.ts';
 import { modelNameSchema } from '../../ipc/app-records.ts';
 import { LabelSpelling } from '../datasets/label-spelling.ts';
 import { epsilonSchema } from '../dp/dp-plan.ts';
-import { defaultModel } from '../../options/built-in-models.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { isLinearExtractor } from '../tasks/fields/options.ts';
@@ -17,7 +16,8 @@ import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
 import { joinNames, namesOnLines } from './name-lists.ts';
 import { nameProblem } from './real-names.ts';
-import { recommendedEpsilon } from './unattested.ts';
+import { epsilonObstacle, type EpsilonObstacle } from '../../options/study-defaults.ts';
+import type { NoisyRun } from '../dp/noise-costs.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
 import { maxQuestionLength } from '../../options/reading.ts';
 import { modelOwners } from '../../options/model-owner.ts';
@@ -54,6 +54,8 @@ export const studyFormSchema = z.strictObject({
   /** The model's licence. Null for a model that ships with Cloister. */
   licence: line.nullable(),
   adapter: adapterKindSchema,
+  /** True while the adapter follows differential privacy, because the user has not chosen it. */
+  isAdapterDefault: z.boolean().optional(),
   /** A null `cut` means half of the model's layers, and a null `spf` that only the adapter is trained. */
   method: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.enum(['federated', 'shielded']) }),
@@ -86,6 +88,8 @@ export const studyFormSchema = z.strictObject({
   modelFor: z.enum(modelOwners).optional(),
   queryLimit: termsSchema.shape.queriesPerDay,
   epsilon: epsilonSchema.nullable(),
+  /** True while ε is the default of an unattested server, which the user has neither changed nor confirmed. */
+  isEpsilonDefault: z.boolean().optional(),
   /** The server of a simulated study runs on this computer (`here`) or elsewhere. That of a real study is `attested` or `unattested`. */
   serving: z.enum(['here', 'simulated', 'attested', 'unattested']),
   server: z.string().max(300),
@@ -114,11 +118,14 @@ const problemCodes = [
   'portTaken',
   'noPolicy',
   'combination',
+  'epsilonTask',
+  'epsilonFewPatients',
+  'epsilonUndescribed',
 ] as const;
 
 /** A validation problem in one field of the form. `what` is the label or name at fault, or the key of the reason for a `combination`. */
 const formProblemSchema = z.object({
-  field: studyFormSchema.keyof().exclude(['like', 'hidden']),
+  field: studyFormSchema.keyof().exclude(['like', 'hidden', 'isAdapterDefault', 'isEpsilonDefault']),
   code: z.enum(problemCodes),
   what: z.string().default(''),
 });
@@ -174,16 +181,17 @@ export function optionsOfFields(form: StudyForm): FieldOptions {
     expectedRows: form.expectedRows,
     expectedTokens: form.expectedTokens,
     feasibility: form.feasibility || undefined,
-    results: results === 'none' ? undefined : results,
+    results,
     compareAlone: form.compareAlone || undefined,
     jsonFields: isGenerative(task) && results !== 'none' ? unlessBlank(form.jsonFields) : undefined,
     subgroups: isBinary && results !== 'none' ? unlessBlank(form.subgroups) : undefined,
     targetSensitivity: isBinary ? form.targetSensitivity : undefined,
     together: hasFields(task) || split ? undefined : form.together,
-    secureAggregation: (form.secureAggregation && !split) || undefined,
+    secureAggregation: split ? undefined : form.secureAggregation || serving === 'unattested',
     modelFor,
     queryLimit: modelFor === 'server' ? form.queryLimit : undefined,
     epsilon: form.epsilon ?? undefined,
+    differentialPrivacy: serving === 'unattested' && form.epsilon === null ? false : undefined,
     simulated: serving === 'here' || serving === 'simulated' || undefined,
     unattested: serving === 'unattested' || undefined,
   };
@@ -195,18 +203,21 @@ export const optionsOfForm = (form: StudyForm): StudyOptions =>
 /** States the fields as choices that the table of combinations can check. Hidden options give way, so they never block a choice. */
 export const choicesOfForm = (form: StudyForm): Choices => choicesOfOptions(optionsOfFields(form));
 
-/** Returns the changes for a choice of ε. As on the command line, turning on differential privacy replaces the default adapter with a head. */
-export function chooseEpsilon(form: StudyForm, epsilon: number | null): Partial<StudyForm> {
-  const prefersHead = form.epsilon === null && form.adapter === 'lora' && form.model === defaultModel('classification');
-  return { epsilon, ...(epsilon !== null && prefersHead && { adapter: 'head' }) };
-}
+/** States what the form trains, for estimating the cost of differential privacy. */
+export const noisyForm = (form: StudyForm): Omit<NoisyRun, 'epsilon'> => ({
+  task: form.task,
+  labels: labelsOfForm(form).length,
+  adapter: form.adapter,
+  isAsked: unlessBlank(form.question) !== undefined,
+  noise: form.method.kind === 'split' ? 'once' : form.together === 'steps' ? 'shares' : 'each',
+  hospitals: Math.max(2, namesOnLines(form.hospitals).length),
+});
 
-/** Returns the changes for a choice of server. One that is not attested preselects differential privacy, unless the form rules it out. */
-export function chooseServing(form: StudyForm, serving: StudyForm['serving']): Partial<StudyForm> {
-  if (serving !== 'unattested' || form.epsilon !== null) return { serving };
-  const change = { serving, ...chooseEpsilon(form, recommendedEpsilon) };
-  const isRefused = refusalsOf(choicesOfForm({ ...form, ...change })).some(({ settings }) => settings.includes('dp'));
-  return isRefused ? { serving } : change;
+/** Returns why the form's ε cannot work, as long as it is only the default. */
+export function epsilonObstacleOf(form: StudyForm): EpsilonObstacle | null {
+  if (!form.isEpsilonDefault) return null;
+  const describedLabels = labelsOfForm(form).filter(({ meaning }) => meaning !== '').length;
+  return epsilonObstacle(noisyForm(form), { rows: form.expectedRows, describedLabels });
 }
 
 /** The field that shows a refusal which involves the setting. */
@@ -238,6 +249,7 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   const wrong = nameProblem([...hospitals, ...validators]);
   const wrongIn = wrong && (wrong.at < hospitals.length ? 'hospitals' : 'validators');
   const server = form.server.trim();
+  const obstacle = epsilonObstacleOf(form);
   const all: readonly Found[] = [
     ['title', 'missing', form.title.trim() === ''],
     ['office', 'missing', form.office.trim() === ''],
@@ -262,6 +274,9 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
       ({ reason, settings }) =>
         [settings.flatMap((setting) => fieldOf[setting] ?? [])[0] ?? 'task', 'combination', reason] as const,
     ),
+    ['epsilon', 'epsilonTask', obstacle?.kind === 'task'],
+    ['epsilon', 'epsilonFewPatients', obstacle?.kind === 'fewPatients' && String(obstacle.needed)],
+    ['epsilon', 'epsilonUndescribed', obstacle?.kind === 'undescribed'],
     ['server', 'badAddress', !isServerAddress(server) || !URL.canParse(server)],
     ['server', 'plainAddress', serving === 'here' && server.startsWith('wss:')],
     ['policy', 'noPolicy', serving === 'attested' && form.policy === null],

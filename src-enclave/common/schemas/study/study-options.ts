@@ -16,12 +16,13 @@ import {
   type Aggregation,
   type AggregationRule,
 } from '../../wire/aggregation-rule.ts';
-import { fallbackDelta, type WantedPrivacy } from '../dp/dp-plan.ts';
+import { deltaFor, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { scheduleOfSplit, type Split } from '../results/run-events.ts';
 import type { Form } from '../tasks/fields/form.ts';
 import { specOf, supports, isGenerative } from '../tasks/index.ts';
 import { decodeTerms, type DecodedTerms } from './decode-terms.ts';
 import type { StudyRecipe, StudyTerms } from './stored-terms.ts';
+import { isUnattested } from './unattested.ts';
 
 type Parsed = ChosenIn<typeof commandOptions.study>;
 export type StudyOption = keyof Parsed;
@@ -204,10 +205,11 @@ export function optionsOfTerms(stored: StudyTerms): OptionValues {
     expectedTokens: terms.expected?.tokens,
     together: mode === 'split' || linearForm(recipe) ? undefined : mode,
     aggregate: isRuleImplied ? undefined : aggregate,
-    secureAggregation,
+    secureAggregation: mode === 'split' ? undefined : secureAggregation === true,
     minimum: unlessDefault(terms.minimumHospitals, defaultMinimum(terms.hospitals.length, protections)),
     deadline: deadlineOf(terms),
-    delta: unlessDefault(privacy?.delta, fallbackDelta),
+    differentialPrivacy: isUnattested(terms) && privacy === undefined ? false : undefined,
+    delta: unlessDefault(privacy?.delta, deltaFor((terms.expected?.rows ?? 1) * terms.hospitals.length)),
     // The terms do not say whether these two protections were chosen or followed from another option, so they are always kept.
     words: supports(recipe.task, 'head-first') && terms.linear?.words !== true ? false : undefined,
     closed: terms.mayAddHospitals ? undefined : true,
@@ -217,7 +219,7 @@ export function optionsOfTerms(stored: StudyTerms): OptionValues {
     modelFor: terms.modelFor,
     queryLimit: terms.queriesPerDay,
     feasibility: counts?.feasibility,
-    results: counts?.results,
+    results: counts?.results ?? 'none',
     compareAlone: counts?.alone,
     jsonFields: counts?.jsonFields?.join(', '),
     subgroups: counts?.subgroups?.map((spellings) => spellings.join('|')).join(', '),

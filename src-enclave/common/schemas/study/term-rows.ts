@@ -17,6 +17,7 @@ import { hasPair, specOf } from '../tasks/index.ts';
 import { aggregationClauses } from '../../wire/aggregation-clauses.ts';
 import type { Catalogue } from '../../i18n/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
+import { declinedSentence } from './declined-defaults.ts';
 import { describeDisclosures } from './disclosures.ts';
 import { deadlineSentence, leavingSentence } from './dropout-sentences.ts';
 import { describeLimits, describeRowsInSum } from './schedule-sentences.ts';
@@ -134,6 +135,7 @@ export function termRows(
     ['caution', trainsEmbeddings(recipe) && sentence('terms.wordTable')],
     ...(privacy ? privacyRows(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
     ...cautions,
+    ['declined', declinedSentence(terms)],
     ['privacy', protection(terms, privacy !== undefined)],
   ];
   const given = terms.counts?.given;

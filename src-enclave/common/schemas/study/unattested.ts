@@ -11,9 +11,6 @@ import { sentence, type Sentence } from '../../i18n/message.ts';
 /** What an invitation has in place of an attestation policy if its server is not attested, as on Flower. */
 export const noPolicy = '{}';
 
-/** The ε that is proposed for a server that is not attested. docs/reference/accuracy.md measures its cost. */
-export const recommendedEpsilon = 3;
-
 type Server = { readonly unattested?: unknown; readonly flower?: unknown; readonly isSimulated?: boolean };
 
 /** True if the server presents no attestation evidence, not even simulated evidence. */

@@ -14,6 +14,7 @@ import {
   type SimulateOptions,
 } from '../../../common/options/run-options.ts';
 import { isShieldedInRounds, simulatesSecurely } from '../../../common/options/combinations/choices.ts';
+import { studyDefaults } from '../../../common/options/study-defaults.ts';
 import { isLinearExtractor } from '../../../common/schemas/tasks/fields/options.ts';
 import { hasFields, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { inComparison } from '../../../workflows/simulation/compared-run.ts';
@@ -89,8 +90,10 @@ export function optionsOf(
     return { ...resolveRunOptions(kind, choices, surroundings), ...(!isForm && { foldsIfFew: defaultFolds }) };
   }
   const { kind, data, budgetSeconds, usesProtocol, comparison, method: chosen, ...same } = choice;
-  const { kind: method, isMasked: _isMasked, ...ofMethod } = { isMasked: false, ...chosen };
-  const masks = simulatesSecurely(choice) && { together: 'steps', aggregate: 'secure' };
+  const { kind: method, isMasked, ...ofMethod } = { isMasked: false, ...chosen };
+  const masks = simulatesSecurely(choice) && { together: studyDefaults.together, secureAggregation: true };
+  // A named option that is off counts as declined.
+  if (!isMasked && method !== 'split') named.push('secureAggregation');
   const how = method === 'shielded' && !isShieldedInRounds(chosen) ? { shielded: true } : { method };
   const federation = { ...ofMethod, ...masks, ...how, partition: partitions[data], budget: budgetSeconds };
   // If the user wants hospitals with different data, `partition` does not count as chosen: the sample letters already differ enough when

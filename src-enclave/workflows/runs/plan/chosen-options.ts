@@ -54,11 +54,15 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     if (name === 'sample') continue;
     // A run that started from a folded adapter saved its distilled encoder, even if --model named another built-in one.
     if (name === 'model' && isBuiltInModel(options.model) && isDistilledModel(saved[name])) continue;
+    // A rule that the user named has had secure aggregation added by default.
+    const value = current[name];
+    const isSecureRule = name === 'aggregate' && saved['secureAggregation'] === true && typeof value === 'object';
+    const stated = isSecureRule ? { ...value, secure: true } : value;
     if (
       !free.has(name) &&
       !movable.has(name) &&
       name in saved &&
-      !isDeepStrictEqual(saved[name], JSON.parse(JSON.stringify(current[name] ?? null)))
+      !isDeepStrictEqual(saved[name], JSON.parse(JSON.stringify(stated ?? null)))
     ) {
       throw failureFor('option-invalid', 'runOptionDiffers', { flag: terminalOr(flagOf(name)), path });
     }
