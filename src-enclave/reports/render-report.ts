@@ -13,6 +13,7 @@ import { comparisonCard, hospitalsCard, labelsCard } from './sections/hospitals.
 import { lossCard, scoreCard } from './sections/learning.ts';
 import { headline, keyFigures, simulatedBanner, titleBlock } from './sections/overview.ts';
 import { privacyCard } from './sections/privacy.ts';
+import { protectionsCard } from './sections/protections.ts';
 import { machineCard, planCard, stagesCard, warningNotes } from './sections/record.ts';
 import { generatedTextCard } from './sections/generation.ts';
 import { cardRow } from './tables.ts';
@@ -74,8 +75,8 @@ export function renderReport(events: readonly RunEvent[], language: ResultLangua
   const main = html`${textureDefinitions()}${titleBlock(view)}${simulatedBanner(view)}${warningNotes(view)}
   ${headline(view)} ${keyFigures(view)} ${modelsCard(view)} ${caseCards(view)} ${generatedTextCard(view)}
   ${cardRow([scoreCard(view), lossCard(view)])} ${cardRow([comparisonCard(view), labelsCard(view)])}
-  ${hospitalsCard(view)} ${confusionRows(view)} ${cardRow([privacyCard(view)])} ${stagesCard(view)} ${planCard(view)}
-  ${machineCard(view)}`;
+  ${hospitalsCard(view)} ${confusionRows(view)} ${protectionsCard(view)} ${cardRow([privacyCard(view)])}
+  ${stagesCard(view)} ${planCard(view)} ${machineCard(view)}`;
   return renderPage({
     title: `${isSimulated ? `${say.title.simulatedMark} – ` : ''}${say.page.title({ name: plan.data.name })}`,
     language,

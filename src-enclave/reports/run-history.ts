@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { withConfusion } from '../common/schemas/results/case-figures.ts';
-import type { RunEvent, RunPlan, RunResult } from '../common/schemas/results/run-events.ts';
+import type { Protection, RunEvent, RunPlan, RunResult } from '../common/schemas/results/run-events.ts';
 import { resultOfRun, type ResultModel } from '../common/schemas/results/result-model.ts';
 import type { Participation } from '../common/schemas/results/stage-record.ts';
 import { participationOfSimulation, participationOfSite } from './run-participation.ts';
@@ -32,6 +32,9 @@ export class RunHistory {
   /** The stages that ran. Undefined until the run has finished. */
   participation: Participation | undefined;
   links: EventOf<'links'>['links'] | null = null;
+  sampleConsent: EventOf<'started'>['sampleConsent'];
+  /** The protections that a simulation was seen to use. */
+  readonly protections = new Set<Protection>();
   readonly evaluations = new Map<string, EvaluationEvent>();
   /** The contributions, by round and then by hospital. */
   readonly contributions = new Map<number, Map<string, EventOf<'contribution'>>>();
@@ -50,6 +53,7 @@ export class RunHistory {
       case 'started':
         this.startedAt ??= event.startedAt;
         this.plan = event.plan;
+        this.sampleConsent ??= event.sampleConsent;
         this.isResumed ||= event.resumed;
         return;
       case 'step':
@@ -77,9 +81,15 @@ export class RunHistory {
         return;
       case 'links':
         this.links = event.links;
+        for (const { attestation, pad } of event.links.hospitals) {
+          if (attestation === 'accepted') this.protections.add('attestation');
+          if (pad !== null) this.protections.add('pads');
+        }
+        return;
+      case 'status':
+        if (event.protection) this.protections.add(event.protection);
         return;
       case 'states':
-      case 'status':
         return;
     }
   }

@@ -11,11 +11,13 @@ import type {
   Confusion,
   Exchanged,
   Metrics,
+  Protection,
   RunEvent,
   RunPlan,
   RunResult,
 } from '../common/schemas/results/run-events.ts';
 import { isGenerative } from '../common/schemas/tasks/index.ts';
+import { hospitalName } from '../common/i18n/hospital-names.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
 import { reportMessages, type ReportMessages } from './report-messages.ts';
 import type { ResultModel } from '../common/schemas/results/result-model.ts';
@@ -23,6 +25,8 @@ import { decodePlan } from '../common/schemas/results/decode-plan.ts';
 
 export type Hospital = {
   readonly id: string;
+  /** The name under which the app shows it. */
+  readonly name: string;
   readonly examples: number;
   readonly labelCounts: readonly number[];
 };
@@ -38,6 +42,8 @@ export type RunView = {
   /** True if any part of the run was resumed after a stop. */
   readonly isResumed: boolean;
   readonly hospitals: readonly Hospital[];
+  readonly sampleConsent: RunHistory['sampleConsent'];
+  readonly protections: ReadonlySet<Protection>;
   /** The training steps, sorted by round and then by step. */
   readonly steps: readonly EventOf<'step'>[];
   readonly epochsRun: RunHistory['epochsRun'];
@@ -54,6 +60,9 @@ export type RunView = {
   /** Null when the run did not finish. */
   readonly result: RunResult | null;
 };
+
+export const nameOf = (hospital: string, language: ResultLanguage): string =>
+  hospitalName(hospital, (number) => reportMessages[language].hospitals.numbered({ number }));
 
 /** Returns the steps sorted by round and then by step. If a resumed run repeated a step, the latest one is kept. */
 function stepsOf(events: readonly RunEvent[]): readonly EventOf<'step'>[] {
@@ -82,7 +91,9 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
     outcome,
     startedAt,
     isResumed,
-    hospitals: plan.federation?.hospitals ?? [],
+    hospitals: (plan.federation?.hospitals ?? []).map((one) => ({ ...one, name: nameOf(one.id, language) })),
+    sampleConsent: told.sampleConsent,
+    protections: told.protections,
     steps: stepsOf(events),
     epochsRun: told.epochsRun,
     maxEpochsRun: told.epochs.maxEpochsRun,

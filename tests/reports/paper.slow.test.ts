@@ -202,7 +202,8 @@ describe('the report of a run or a hospital', () => {
   it('leaves out the training counts and the comparators if it states ε', () => {
     const privacy = { epsilon: 3, delta: 1e-5, isByPerson: true, mostLength: 1, rightGuesses: 0.6, parties: {} };
     const facts = factsOfRun({ ...run, plan: run.plan && { ...run.plan, privacy } }, dataset);
-    expect(generated(facts, 'model')).toContain('ε = 3 and δ = 1e-5');
+    expect(generated(facts, 'model')).toContain('ε = 3 and δ = 0.00001');
+    expect(generated(facts, 'model')).not.toMatch(/batch/i);
     expect([facts.local?.train, facts.evaluations[0]?.others]).toEqual([null, []]);
     expect(pageOf(facts).match(/Documents: [\d,]+/g)).toEqual([`Documents: ${test}`]);
   });

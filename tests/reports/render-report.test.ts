@@ -76,6 +76,7 @@ describe('renderReport', () => {
       'confusion',
       'bytes',
       'timeline',
+      'protections',
       'stages',
       'plan',
       'machine',
@@ -85,6 +86,33 @@ describe('renderReport', () => {
     expect(page).toContain('299,112');
   });
 
+  it('names the hospitals as the app does, and states consent and the protections', () => {
+    const sampleConsent = { isRecorded: true, usable: 128, patients: 140 };
+    const events = simulateEvents({ hospitals: ['hospital-1', 'hospital-13'] }).map((event) =>
+      event.kind === 'started' ? { ...event, sampleConsent } : event,
+    );
+    const page = renderReport([...events, { kind: 'status', message: '', protection: 'pads' }]);
+    expect(page).not.toMatch(/hospital-\d/u);
+    for (const said of [
+      'Ash',
+      'Hospital 13',
+      'Consent: 128 of 140',
+      'they encrypted',
+      'Attestation: this run recorded none',
+    ])
+      expect(page).toContain(said);
+  });
+
+  it('takes a hospital’s local-only score from the test set', () => {
+    const events = simulateEvents();
+    const early = events.flatMap((event): RunEvent[] =>
+      event.kind === 'evaluation' && event.setting === 'localOnly'
+        ? [{ ...event, split: 'validation', metrics: { ...event.metrics, accuracy: 0.123 } }, event]
+        : [event],
+    );
+    expect(renderReport(early)).toBe(renderReport(events));
+  });
+
   it('shows a single-site run without hospital sections or the SIMULATED mark', () => {
     expect(headings(renderReport(trainEvents()))).toEqual([
       'headline',
@@ -92,6 +120,7 @@ describe('renderReport', () => {
       'score',
       'loss',
       'confusion',
+      'protections',
       'stages',
       'plan',
       'machine',
@@ -100,6 +129,7 @@ describe('renderReport', () => {
       'headline',
       'score',
       'loss',
+      'protections',
       'stages',
       'plan',
       'machine',

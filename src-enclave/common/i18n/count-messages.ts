@@ -68,42 +68,62 @@ const given = (notes: readonly (string | false | null | undefined)[]): string[] 
 /** The performance that is assumed when the expected precision is stated. */
 const assumed = { sensitivity: 0.8, auroc: 0.85 };
 
+/** Formats a count from before training. Any of them may have been rounded if `isRounded` is set, also a total. */
+export function sayFeasibilityCount(
+  { isRounded }: Pick<Feasibility, 'isRounded'>,
+  value: number | null | undefined,
+  language: ResultLanguage,
+): string {
+  if (value === null || value === undefined) return `< ${minShownCount}`;
+  return `${isRounded ? '≈ ' : ''}${formatIn(language).count(value)}`;
+}
+
+/** Says how the counts from before training were rounded. Returns null if they are exact. */
+export function sayRounding({ isRounded }: Feasibility, isRandom: boolean, language: ResultLanguage): string | null {
+  return isRounded ? words[language][isRandom ? 'approximate' : 'rounded']({ smallest: minShownCount }) : null;
+}
+
 /**
  * States how wide the 95% intervals of the sensitivity and the AUROC will be for the rarest label that occurs. Returns no sentences if no
  * label does, or if one of two labels has no count: the other label's interval would then overstate the precision.
  * @param rows The number of test rows.
+ * @param isRounded True if the counts may have been rounded.
  */
 export function expectedPrecision(
   labels: readonly { readonly label: string; readonly cases: number }[],
   rows: number,
   language: ResultLanguage,
+  isRounded = false,
 ): readonly string[] {
   const [rarest] = labels.filter(({ cases }) => cases > 0).toSorted((a, b) => a.cases - b.cases);
   if (rarest === undefined || (labels.length === 2 && labels.some(({ cases }) => cases === 0))) return [];
   const { label, cases } = rarest;
   const [say, { interval, wholePercent }, { number }] = [words[language], resultNumbers(language), formatIn(language)];
   const range = interval(intervalOf({ share: assumed.sensitivity, examples: cases }));
-  const sensitivity = say.precision({ label, count: cases, sensitivity: wholePercent(assumed.sensitivity), range });
+  const sensitivity = say.precision({
+    label,
+    count: cases,
+    cases: sayFeasibilityCount({ isRounded }, cases, language),
+    sensitivity: wholePercent(assumed.sensitivity),
+    range,
+  });
   if (labels.length !== 2 || rows <= cases) return [sensitivity, say.formula];
   const margin = number(aurocMargin(assumed.auroc, cases, rows - cases), 2);
   return [sensitivity, say.aurocPrecision({ auroc: number(assumed.auroc, 2), margin }), say.formulas];
 }
 
 function describeFeasibility(
-  { training, test, people, isRounded }: Feasibility,
+  feasibility: Feasibility,
   hospitals: readonly string[],
   terms: StudyTerms,
   language: ResultLanguage,
   isTerminal: boolean,
 ): Described {
   const say = words[language];
-  const { count } = resultNumbers(language);
+  const { training, test, people, isRounded } = feasibility;
   const { labels } = terms.recipe;
   const { privacy } = decodeTerms(terms);
-  const shown = (value: number | null = null): string => (value === null ? `< ${minShownCount}` : count(value));
-  // Rounded counts need not add up to their total.
-  const ofLabel = (value: number | null = null): string =>
-    isRounded && value !== null ? `≈ ${count(value)}` : shown(value);
+  const shown = (value: number | null = null): string => sayFeasibilityCount(feasibility, value, language);
   const scarce = ({ byLabel }: Feasibility['test']): string[] => {
     const all = labels.filter((_, at) => (byLabel[at] ?? 0) < minCasesForVerdict);
     return all.length > maxNamed ? [...all.slice(0, maxNamed), say.more({ count: all.length - maxNamed })] : all;
@@ -111,10 +131,10 @@ function describeFeasibility(
   const sizes = { test: shown(test.rows), hospitals: hospitals.length };
   const [fewRows, fewOf] = [areTooFewForVerdict(test.rows ?? 0), scarce(test)];
   const tested = labels.map((label, at) => ({ label, cases: test.byLabel[at] ?? 0 }));
-  const total = say.total({ ...sizes, rows: say.rows({ count: (training.rows ?? 0) + (test.rows ?? 0) }) });
+  const total = say.total({ ...sizes, rows: shown((training.rows ?? 0) + (test.rows ?? 0)) });
   const [headline = total, ...precision] = given([
     fewRows ? say.fewRows(sizes) : fewOf.length > 0 && say.fewCases({ labels: fewOf }),
-    ...expectedPrecision(tested, test.rows ?? 0, language),
+    ...expectedPrecision(tested, test.rows ?? 0, language, isRounded),
     !fewRows && total,
   ]);
   const run = privacy && { ...noisyStudy(terms), epsilon: privacy.epsilon };
@@ -126,7 +146,7 @@ function describeFeasibility(
       head: [say.columns.label, say.columns.training, say.columns.test],
       rows: [
         [say.columns.all, shown(training.rows), shown(test.rows)],
-        ...labels.map((name, at) => [name, ofLabel(training.byLabel[at]), ofLabel(test.byLabel[at])]),
+        ...labels.map((name, at) => [name, shown(training.byLabel[at]), shown(test.byLabel[at])]),
       ],
     },
     notes: given([
@@ -138,7 +158,8 @@ function describeFeasibility(
       scarce(training).length > 0 && say.fewToLearn({ cases: minCasesForVerdict, labels: scarce(training) }),
       run && renderMessage(sizeSentence(run, people ?? 0) ?? costSentence(run, people ?? 0), language),
       rare && (isTerminal ? noteOf(rare.code, rare.args).message : renderNote(rare, language)),
-      isRounded && say[terms.counts?.hidesSmallCounts ? 'approximate' : 'rounded']({ smallest: minShownCount }),
+      sayRounding(feasibility, terms.counts?.hidesSmallCounts === true, language),
+      run && isRounded && say.roundedToo,
       say.inSum({ names: hospitals }),
     ]),
   };

@@ -17,7 +17,7 @@ export type Format = {
   readonly fullBytes: (size: number) => string;
   /** Formats a difference in percentage points with its sign: 6.2 → +6.2. */
   readonly points: (value: number) => string;
-  /** Formats ε with two significant digits, or as a whole number from 100 upwards. */
+  /** Formats ε or δ. A chosen value such as 2.75 is exact. A computed one has two significant digits, or none after the point from 100. */
   readonly epsilon: (value: number) => string;
   /** Formats a duration, such as 21 s, 9 min or 1 h 52 min. */
   readonly duration: (ms: number) => string;
@@ -146,7 +146,7 @@ export function createFormat(tag: string, timeZone?: string): Format {
     },
     fullBytes: plainBytes,
     points: signed,
-    epsilon: (value) => (value >= 100 ? whole : two)(value),
+    epsilon: (value) => (Number(value.toPrecision(3)) === value ? three : value >= 100 ? whole : two)(value),
     duration,
     preciseDuration,
     range: (from, to) => (from === to ? oneOrWhole(from) : `${oneOrWhole(from)}–${oneOrWhole(to)}`),

@@ -116,8 +116,8 @@ export class FedSgdParticipant {
   }
 
   /**
-   * Under secure aggregation, returns the example count and mean loss that this connection contributed to a round. Returns null if there
-   * were none, or if they were already reported.
+   * Under secure aggregation, returns this hospital's training rows, which are its part of the server's total, and the mean loss of this
+   * connection's steps in a round. Returns null if there were none, or if they were already reported.
    */
   count(round: number): Counted | null {
     const answers = [...this.#answered.values()].filter((answer) => answer.round === round);
@@ -125,8 +125,9 @@ export class FedSgdParticipant {
     if (examples === 0) return null;
     this.#countedRound = round;
     this.#answered.clear();
-    // The sample size and the loss are not protected by differential privacy, so they are not reported.
-    if (this.#stepping.masking?.noise) return { round, examples: this.#stepping.rows, loss: 0 };
-    return { round, examples, loss: answers.reduce((sum, one) => sum + one.loss * one.examples, 0) / examples };
+    const { rows, masking } = this.#stepping;
+    // The loss is not protected by differential privacy, so it is not reported.
+    const loss = masking?.noise ? 0 : answers.reduce((sum, one) => sum + one.loss * one.examples, 0) / examples;
+    return { round, examples: rows, loss };
   }
 }

@@ -42,7 +42,7 @@ function whoTookPart(last: OfficeRound, view: OfficeView, { contributors }: Resu
     lines,
     fromRows: [
       '',
-      '| hospital | training examples | mean training loss | rounds |',
+      '| hospital | examples read | mean training loss | rounds |',
       '| --- | ---: | ---: | --- |',
       ...names.map((name) => {
         const own = parts.filter(({ hospital }) => hospital === name);
@@ -52,7 +52,7 @@ function whoTookPart(last: OfficeRound, view: OfficeView, { contributors }: Resu
         return `| ${escaped(name)} | ${examples} | ${loss} | ${when} |`;
       }),
       '',
-      'The table gives each hospital’s largest number of distinct examples in one round, and the loss of its last round.',
+      'The table gives each hospital’s largest number of examples in one round, and the loss of its last round. Synchronous training counts an example each time that a step reads it.',
     ],
   };
 }

@@ -8,8 +8,17 @@ import type { RunRecord } from '../../common/schemas/results/run-record.ts';
 import { clauses } from '../../common/i18n/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { besideEpsilon, resultOfRun, type ResultModel } from '../../common/schemas/results/result-model.ts';
+import type { NoisyTraining, PlannedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
 import { policyOf } from '../../common/options/tuning-policy.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
+
+/** Returns the DP-SGD schedule if all parties have the same one. */
+function sharedSchedule({ parties }: PlannedPrivacy): NoisyTraining | undefined {
+  const [first, ...rest] = Object.values(parties);
+  return rest.every(({ sampleRate, steps }) => sampleRate === first?.sampleRate && steps === first.steps)
+    ? first
+    : undefined;
+}
 
 function trainingOf(plan: RunPlan, result: ResultModel): Training {
   const { federation, training, adapter } = plan;
@@ -23,14 +32,19 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
     averagesModels: policyOf({ ...result.linear, tuningPolicy: training.tuningPolicy }).averagesModels,
     partition: federation?.partition,
     isLora: adapter.kind === 'lora',
-    settings: clauses(optionClauses('adapter', recipe), optionClauses('training', recipe)),
+    settings: clauses(
+      optionClauses('adapter', recipe),
+      optionClauses('training', { ...recipe, ...(plan.privacy && { batch: null }) }),
+    ),
+    sampling: plan.privacy ? (sharedSchedule(plan.privacy) ?? 'byHospital') : null,
+    fitted: [],
     epochs: areEpochsOpen ? null : mode === 'rounds' ? training.epochs : totalEpochs,
     from: adapter.from ?? null,
   };
 }
 
 /** @throws Failure run-nothing-to-export if the run has no test result. */
-export function factsOfRun({ summary, plan, environment }: RunRecord, dataset: PaperDataset | null): PaperFacts {
+export function factsOfRun({ summary, plan, environment, links }: RunRecord, dataset: PaperDataset | null): PaperFacts {
   const whole = plan && resultOfRun(plan, summary);
   const result = whole?.privacy ? besideEpsilon(whole) : whole;
   if (plan === null || !result?.test) throw failureFor('run-nothing-to-export', 'noTestResultYet');
@@ -52,6 +66,9 @@ export function factsOfRun({ summary, plan, environment }: RunRecord, dataset: P
     baseModel: plan.model,
     reading: data,
     training: { ...trainingOf(plan, result), epochsRun: summary.epochsRun, maxEpochsRun: summary.maxEpochsRun },
+    connection: links?.hospitals.some(({ attestation }) => attestation === 'accepted')
+      ? { server: 'simulated', hasPads: links.hospitals.some(({ pad }) => pad !== null) }
+      : null,
     local: rows && { ...rows, dataset },
     study: null,
     evaluations: [{ kind: 'test', hospitals: [], model, others: privacy ? [] : others }],

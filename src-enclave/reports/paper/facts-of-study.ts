@@ -18,7 +18,7 @@ import { decodeTerms, termsSchema, type StudyTerms } from '../../common/schemas/
 import { isUnattested } from '../../common/schemas/study/unattested.ts';
 import { labelMeanings } from '../../common/schemas/study/term-rows.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
-import { clauses } from '../../common/i18n/sentence.ts';
+import { clauses, sentence } from '../../common/i18n/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { sendsTexts } from '../sends-texts.ts';
 import {
@@ -50,7 +50,8 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
 };
 
 function trainingOf(terms: StudyTerms, result: ResultModel): Training {
-  const { mode, recipe, split, fitted, totalEpochs, frozenLayers, aggregation } = decodeTerms(terms);
+  const { mode, recipe, split, fitted, totalEpochs, frozenLayers, aggregation, privacy } = decodeTerms(terms);
+  const adapted = [...new Set([...fitted, ...(recipe.hasSmallerBatches ? (['batch'] as const) : [])])];
   const ofRounds = mode === 'split' ? (scheduleOfSplit(split) ?? recipe).epochs * result.rounds.done : recipe.epochs;
   return {
     ...result,
@@ -62,8 +63,14 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
     isLora: recipe.adapter === 'lora',
     settings: clauses(
       optionClauses('adapter', recipe),
-      optionClauses('training', { ...recipe, frozenLayers: frozenLayers || undefined }),
+      optionClauses('training', {
+        ...recipe,
+        frozenLayers: frozenLayers || undefined,
+        ...(privacy && { batch: null }),
+      }),
     ),
+    sampling: privacy ? (recipe.dpSgd ?? 'byHospital') : null,
+    fitted: privacy ? [] : adapted.flatMap((name) => (name === 'epochs' ? [] : sentence(`options.${name}`))),
     epochs: fitted.includes('epochs') ? null : mode === 'steps' ? totalEpochs : Math.round(ofRounds),
     from: recipe.from ?? null,
   };
@@ -77,13 +84,15 @@ function withThreshold(figures: Figures, threshold: Known['threshold']): Figures
 }
 
 /** Returns the pooled results, followed by those of each hospital that is not part of the sum. */
-function evaluationsOf({ topic, pooled, hospitals, byHospital }: CountView, { threshold }: Known): Evaluation[] {
+function evaluationsOf({ topic, pooled, hospitals, byHospital }: CountView, { threshold, terms }: Known): Evaluation[] {
   if (topic === 'feasibility') return [];
+  // Under differential privacy no hospital calibrates its copy, so those results only repeat the model's.
+  const compared = otherContenders.filter((name) => name !== 'tuned' || !decodeTerms(terms).privacy);
   const of = (names: readonly string[], { model, ...rest }: Pooled): Evaluation => ({
     kind: topic,
     hospitals: names,
     model: withThreshold(model, threshold),
-    others: otherContenders.flatMap((name) => (rest[name] ? { name, figures: rest[name] } : [])),
+    others: compared.flatMap((name) => (rest[name] ? { name, figures: rest[name] } : [])),
   });
   const apart = byHospital.filter(({ hospital }) => pooled === undefined || !hospitals.includes(hospital));
   return [...(pooled ? [of(hospitals, pooled)] : []), ...apart.map((one) => of([one.hospital], one.pooled))];
@@ -112,6 +121,10 @@ function factsOf(known: Known): PaperFacts {
     baseModel: terms.model,
     reading: recipe,
     training: isTrained ? trainingOf(terms, result) : null,
+    connection: {
+      server: terms.isSimulated ? 'simulated' : isUnattested(terms) ? 'unattested' : 'attested',
+      hasPads: terms.channel === 'pad',
+    },
     local: null,
     study: {
       purpose: terms.purpose,
@@ -177,6 +190,7 @@ export function factsOfHospital(
     ...facts,
     training: training && {
       ...training,
+      ...(isPrivate && hidingEpsilon < (result.privacy?.epsilon ?? 0) && { ownEpsilon: hidingEpsilon }),
       ...(!validates && passes !== null && { epochsRun: Math.round(10 * passes) / 10 }),
     },
     local: rows && { ...rows, dataset },

@@ -12,6 +12,7 @@ import type { Argument } from '../../common/i18n/sentence.ts';
 import { otherLinearStage } from '../../common/i18n/kept-messages.ts';
 import type { ResultModel } from '../../common/schemas/results/result-model.ts';
 import type { ConsentShare, RunConsent } from '../../common/schemas/datasets/consent-share.ts';
+import type { DpSchedule } from '../../common/schemas/dp/dp-plan.ts';
 import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
 
 export type ModelName = Contender | 'centralised' | 'meanAlone';
@@ -56,11 +57,17 @@ export type Training = ResultModel & {
   readonly isLora: boolean;
   /** The hyperparameters in words. */
   readonly settings: Argument;
+  /** How DP-SGD drew each step's patients, which replaces the batch size. It is `byHospital` if that differs between hospitals. */
+  readonly sampling: Pick<DpSchedule, 'sampleRate' | 'steps'> | 'byHospital' | null;
+  /** The hyperparameters that the server adapted to the number of rows, so that `settings` has only their values for large datasets. */
+  readonly fitted: readonly Argument[];
   /** The planned epochs. Null if they were chosen after the linear stage. */
   readonly epochs: number | null;
   /** The epochs that ran, apart from a linear stage. A hospital knows them for its own rows, and a study office does not know them. */
   readonly epochsRun?: number | undefined;
   readonly maxEpochsRun?: number | undefined;
+  /** The ε that this hospital chose for its own patients, if it is stricter than the study's. */
+  readonly ownEpsilon?: number;
   /** The earlier adapter that training started from. */
   readonly from: string | null;
   /** True if the recipe averages a fine-tuned model with the linear stage. */
@@ -107,6 +114,8 @@ export type PaperFacts = {
   readonly reading: Reading;
   /** Null if nothing was trained. */
   readonly training: Training | null;
+  /** How the connections to the server were protected. Null if there were none, or if that was not recorded. */
+  readonly connection: { readonly server: 'attested' | 'simulated' | 'unattested'; readonly hasPads: boolean } | null;
   /** Null at a study office. */
   readonly local: LocalRows | null;
   /** Null for a run. */

@@ -2,7 +2,7 @@
 
 import { sumBy } from '../../common/base/sums.ts';
 import { hasPatientIds, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { minShownCount } from '../../common/schemas/study/count-terms.ts';
+import { sayFeasibilityCount } from '../../common/i18n/count-messages.ts';
 import { rowsOf } from '../../data/registry/card-facts.ts';
 import type { Evaluation, LocalRows, PaperFacts, StudyFacts } from './facts.ts';
 import type { Flow, FlowBox } from './flow-diagram.ts';
@@ -120,15 +120,15 @@ export function localFlow(local: LocalRows, facts: PaperFacts, wording: Wording)
 
 /** Returns the flow of a study's hospitals, with the totals that the terms disclose. */
 export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFacts, wording: Wording): Flow {
-  const { say, count } = wording;
+  const { say, language } = wording;
   const { flow } = say;
   const { invited, trainers, validators, feasibility } = study;
   const shown = (value: number | null | undefined): string =>
-    value === undefined ? flow.undisclosed : value === null ? `< ${minShownCount}` : count(value);
+    value === undefined || feasibility === null ? flow.undisclosed : sayFeasibilityCount(feasibility, value, language);
   const hospitals = (number: number): string => flow.hospitals({ count: number });
-  const tested = (heading: string, kind: Evaluation['kind'], all: number, planned?: number | null): FlowBox => {
+  const tested = (heading: string, kind: Evaluation['kind'], all: number): FlowBox => {
     const own = evaluations.filter((one) => one.kind === kind);
-    if (own.length === 0) return [heading, hospitals(all), flow.documents({ count: shown(planned) })];
+    if (own.length === 0) return [heading, flow.noResults];
     const reporting = sumBy(own, (one) => one.hospitals.length);
     return [
       heading,
@@ -158,7 +158,7 @@ export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFac
         : flow.documents({ count: shown(counted?.training.rows) }),
       flow.trainingPatients({ count: shown(counted?.people) }),
     ],
-    tested(flow.tests, 'results', trainers.length, feasibility?.test.rows),
+    tested(flow.tests, 'results', trainers.length),
   ];
   return {
     stages:

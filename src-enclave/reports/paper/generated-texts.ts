@@ -71,16 +71,36 @@ function annotation({ local }: PaperFacts, { say: { methods }, number }: Wording
   );
 }
 
-/** States the precision that the test set allows: from the counts before training if there are any, and otherwise from the test itself. */
+/** States the precision that the test set allows: from the test itself or, without its results, from the counts before training. */
 function sampleSize({ study, labels, evaluations }: PaperFacts, { language }: Wording): string {
-  const { test } = study?.feasibility ?? {};
-  const { examples = 0, finding, byLabel = [] } = evaluations[0]?.model ?? {};
+  const [first] = evaluations;
+  const { examples = 0, finding, byLabel = [] } = first?.model ?? {};
+  const isTested = first?.kind !== 'own' && (finding !== undefined || byLabel.length > 0);
+  const { test, isRounded = false } = (isTested ? null : study?.feasibility) ?? {};
   const counted = test
     ? labels.map((label, at) => ({ label, cases: test.byLabel[at] ?? 0 }))
     : finding
       ? [finding, { label: labels.find((label) => label !== finding.label) ?? '', cases: finding.others }]
       : byLabel;
-  return paragraphOf(...expectedPrecision(counted, test ? (test.rows ?? 0) : examples, language));
+  return paragraphOf(...expectedPrecision(counted, test ? (test.rows ?? 0) : examples, language, isRounded));
+}
+
+/** States the planned length of training and its hyperparameters. */
+function plannedSettings(training: Training, { say: { methods }, number, language }: Wording): string {
+  const { mode, linear, epochs, sampling, settings, fitted } = training;
+  const open = linear ? methods.epochsOpen : methods.epochsAutomatic;
+  const length =
+    sampling === null || sampling === 'byHospital'
+      ? `${mode === 'rounds' ? methods.epochsPerRound : methods.epochs} ${epochs === null ? open : number(epochs)}`
+      : renderMessage(
+          sentence('terms.dpSchedule', { sampleRate: sampling.sampleRate, steps: sampling.steps }),
+          language,
+        );
+  return paragraphOf(
+    methods.settings({ length, settings }),
+    sampling === 'byHospital' && methods.ownSampling,
+    fitted.length > 0 && methods.fitted({ names: fitted }),
+  );
 }
 
 function trainingSentences(
@@ -98,7 +118,6 @@ function trainingSentences(
     from,
     describedLabels = [],
     fineTuning,
-    epochs,
     epochsRun = 0,
     maxEpochsRun,
   } = training;
@@ -133,11 +152,7 @@ function trainingSentences(
           isRevised && isReadWhole(reading) && methods.keyPassages,
           isRevised && linear.words && methods.combined,
           isRevised && linear.words && training.averagesModels && methods.averaged,
-          methods.settings({
-            unit: mode === 'rounds' ? methods.epochsPerRound : methods.epochs,
-            epochs: epochs === null ? (linear ? methods.epochsOpen : methods.epochsAutomatic) : number(epochs),
-            settings: training.settings,
-          }),
+          plannedSettings(training, wording),
           epochsRun > 0 &&
             methods[linear ? 'epochsRun' : 'epochsInAll']({ epochs: run, count: run === '1' ? 1 : 0, where }),
           ...sayKept(linear || fineTuning !== 'kept' ? fineTuning : undefined, language, training.keptRound),
@@ -146,12 +161,16 @@ function trainingSentences(
       ? methods.noPrivacy
       : methods.privacy({
           training: privacy.isOwn ? methods.ownTraining : methods.training,
-          epsilon: number(privacy.epsilon),
-          delta: privacy.delta.toExponential().replace('.', number(0.5)[1] ?? '.'),
+          epsilon: wording.epsilon(privacy.epsilon),
+          delta: wording.epsilon(privacy.delta),
         }),
+    training.ownEpsilon !== undefined && methods.ownEpsilon({ epsilon: wording.epsilon(training.ownEpsilon) }),
     privacy !== null && from !== null && methods.outsideEpsilon,
   ];
 }
+
+const connectionSentences = ({ connection }: PaperFacts, { say: { methods } }: Wording): string =>
+  paragraphOf(connection && methods.server[connection.server], connection?.hasPads && methods.pads);
 
 function model(facts: PaperFacts, wording: Wording): string {
   const { methods } = wording.say;
@@ -164,12 +183,14 @@ function model(facts: PaperFacts, wording: Wording): string {
         training.hospitals > 1 &&
         words.federated({ sites: sitesOf(training, facts.notice, wording) }),
       ...(training ? sayStages(training, wording.language) : []),
+      connectionSentences(facts, wording),
       training ? methods.noPrivacy : study?.given ? methods.given({ name: study.given }) : methods.untrained,
       words.measures,
     );
   }
   const { kind } = specOf(task).target;
   const { finding } = evaluations.at(-1)?.model ?? {};
+  const hasThreshold = kind === 'labels' || evaluations.some((one) => one.model.finding !== undefined);
   return paragraphOf(
     methods.baseModel({ name: baseModel.name, hash: baseModel.sha256.slice(0, 12) }),
     reading.patientLevel && methods.patientLevel,
@@ -183,8 +204,9 @@ function model(facts: PaperFacts, wording: Wording): string {
     ...(training
       ? trainingSentences(training, facts, wording)
       : [study?.given ? methods.given({ name: study.given }) : methods.untrained]),
+    connectionSentences(facts, wording),
     independence(facts, wording),
-    (kind === 'class' || kind === 'labels') && methods.output[finding || kind === 'labels' ? 'threshold' : 'class'],
+    (kind === 'class' || kind === 'labels') && methods.output[hasThreshold ? 'threshold' : 'class'],
     decisionRules(facts, wording),
     hasGeneratedText(facts) && methods.decoding[decodingOf(facts)],
     reading.system !== undefined && methods.system({ prompt: reading.system }),

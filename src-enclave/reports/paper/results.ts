@@ -9,6 +9,8 @@ import { suppressSmall } from '../../common/schemas/results/small-counts.ts';
 import { minShownCount } from '../../common/schemas/study/count-terms.ts';
 import type { Figures } from '../../common/schemas/study/counts.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
+import { compareWithLocalOnly } from '../../common/schemas/results/run-finding.ts';
+import { caseMessages } from '../../common/i18n/case-messages.ts';
 import { drawCurves } from './curve-plots.ts';
 import { curvesOf, type Curves } from './curves.ts';
 import { nameOf, paragraph, type Block, type Exhibits, type Table } from './exhibits.ts';
@@ -20,25 +22,30 @@ import { estimateOf, mainMeasures, measureNames, measureText } from './measures.
 import { paragraphOf, type Wording } from './wording.ts';
 import { formMessages, fieldTable } from '../../common/i18n/form-messages.ts';
 import { sayKept } from '../../common/i18n/kept-messages.ts';
-import { sayAurocError } from '../../common/i18n/count-messages.ts';
+import { sayAurocError, sayFeasibilityCount, sayRounding } from '../../common/i18n/count-messages.ts';
 import { sayPublishedLeakage } from '../../common/i18n/leakage-messages.ts';
 import { sayAurocGap, sayLead, sayOmissions, subgroupTable } from '../../common/i18n/unit-messages.ts';
 
 export type Writing = { readonly facts: PaperFacts; readonly wording: Wording; readonly exhibits: Exhibits };
 
-function feasibilityTable({ feasibility }: StudyFacts, { facts, wording, exhibits }: Writing): Table[] {
+function feasibilityTable({ feasibility, groupsScores }: StudyFacts, { facts, wording, exhibits }: Writing): Table[] {
   if (feasibility === null) return [];
-  const { say, count } = wording;
-  const { training, test, isRounded } = feasibility;
-  const shown = (value: number | null = null): string => (value === null ? `< ${minShownCount}` : count(value));
+  const { say, language } = wording;
+  const { training, test } = feasibility;
+  const shown = (value: number | null = null): string => sayFeasibilityCount(feasibility, value, language);
   const rows = [
     ...facts.labels.map((label, at) => [label, shown(training.byLabel[at]), shown(test.byLabel[at])]),
     [say.columns.all, shown(training.rows), shown(test.rows)],
   ];
   const head = [say.columns.label, say.flow.development, say.flow.tests];
-  return [
-    exhibits.table(say.captions.counts, head, rows, isRounded ? say.notes.rounded({ smallest: minShownCount }) : ''),
-  ];
+  const tested = facts.evaluations.filter(({ kind }) => kind === 'results');
+  const evaluated = sumBy(tested, ({ model }) => model.examples);
+  const note = paragraphOf(
+    sayRounding(feasibility, groupsScores, language),
+    feasibility.isRounded && tested.length > 0 && say.notes.exactResults,
+    !feasibility.isRounded && tested.length > 0 && evaluated !== test.rows && say.notes.otherTestRows({ evaluated }),
+  );
+  return [exhibits.table(say.captions.counts, head, rows, note)];
 }
 
 export function flowBlocks(writing: Writing): Block[] {
@@ -172,6 +179,9 @@ function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
   const exact = curvesOf(model);
   const curves = exact && withoutSmallBins(exact, model.examples);
   const { finding } = model;
+  const alone = evaluation.others.find(({ name }) => name === 'meanAlone');
+  const comparison = compareWithLocalOnly(model, alone?.figures);
+  const weighted = comparison?.isOnOwnLabels && comparison;
   const lead = paragraphOf(
     evaluated,
     finding && say.results.found(finding),
@@ -181,6 +191,12 @@ function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
     ...evaluation.others.map(
       ({ name, figures }) => name !== 'tuned' && sayLead(say.models[name], figures, wording.language),
     ),
+    weighted &&
+      say.results.weighted({
+        measure: caseMessages[wording.language].measures[weighted.measure ?? 'accuracy'],
+        alone: wording.percent(weighted.alone.share),
+        together: wording.percent(weighted.together.share),
+      }),
     ...sayOmissions(model, wording.language),
   );
   if (model.withheld?.includes('calibration')) return [paragraph(lead), ...tables];

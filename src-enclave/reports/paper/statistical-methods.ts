@@ -27,7 +27,7 @@ export function decisionRules(
   const [{ kind }, { calibration }] = [specOf(task).target, methods];
   if (training === null || (kind !== 'class' && kind !== 'labels')) return null;
   const { linear, privacy, targetSensitivity } = training;
-  if (privacy !== null && linear === null) return calibration.none;
+  if (privacy !== null && !privacy.isOwn && linear === null) return calibration.none;
   const isBinary = hasTwoClasses({ task, labels });
   return paragraphOf(
     study !== null && linear === null && calibration.locally,
@@ -35,6 +35,7 @@ export function decisionRules(
     calibration[kind === 'labels' ? 'labels' : isBinary ? 'binary' : 'classes'],
     isBinary &&
       (targetSensitivity === undefined ? calibration.bestF1 : calibration.target({ target: targetSensitivity })),
+    privacy !== null && linear === null && calibration.notHere,
   );
 }
 

@@ -6,7 +6,7 @@ import { stackedBars, type StackedRow } from '../charts/bars.ts';
 import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
 import { html, type Html } from '../html-escape.ts';
-import { bytesOf, sentIn, type RunView } from '../run-view.ts';
+import { bytesOf, sentIn, nameOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, namedNumbers, numberColumn, tableUnder, textColumn } from '../tables.ts';
 
 const maxRows = 14;
@@ -31,7 +31,7 @@ const totalOf = (parts: StackedRow['parts']): number => sumBy(parts, ({ value })
 const isIn = (span: Span, round: number | null): boolean => round !== null && round >= span.first && round <= span.last;
 
 function hospitalItems(view: RunView): { readonly swatch: Html; readonly name: string }[] {
-  return view.hospitals.map((hospital, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: hospital.id }));
+  return view.hospitals.map((hospital, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: hospital.name }));
 }
 
 /** Renders the bytes per round and hospital, in both directions. Returns null if nothing was exchanged. */
@@ -64,7 +64,7 @@ export function bytesCard(view: RunView): Html | null {
     [textColumn(learning.columns.round), textColumn(hospitals.hospital), ...[say.sent, say.received].map(numberColumn)],
     view.exchanged.map((one) => [
       numbers.count(one.round),
-      one.hospital,
+      nameOf(one.hospital, view.language),
       numbers.count(one.bytesUp),
       numbers.count(one.bytesDown),
     ]),

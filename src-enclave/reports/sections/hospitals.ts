@@ -105,7 +105,7 @@ export function comparisonCard(view: RunView): Html | null {
   const isGeneration = isGenerative(view.plan.data.task);
   const format = scoreFormat(view);
   const scores = view.hospitals.map((hospital) => ({
-    name: hospital.id,
+    name: hospital.name,
     ...compared(view, hospital.id),
     pooled: null,
   }));
@@ -165,7 +165,7 @@ export function labelsCard(view: RunView): Html | null {
   const rows = hospitals.map((hospital) => {
     const total = sumOf(hospital.labelCounts);
     return {
-      name: hospital.id,
+      name: hospital.name,
       note: numbers.count(hospital.examples),
       parts: hospital.labelCounts.map((count, index) => ({
         style: seriesStyle(index),
@@ -179,7 +179,7 @@ export function labelsCard(view: RunView): Html | null {
     description: hospitals
       .map(
         (hospital) =>
-          `${hospital.id}: ${hospital.labelCounts.map((count, index) => `${labels[index] ?? ''} ${numbers.count(count)}`).join(', ')}.`,
+          `${hospital.name}: ${hospital.labelCounts.map((count, index) => `${labels[index] ?? ''} ${numbers.count(count)}`).join(', ')}.`,
       )
       .join(' '),
     rows,
@@ -191,7 +191,7 @@ export function labelsCard(view: RunView): Html | null {
     say.labels,
     namedNumbers(say.hospital, ...labels, say.examples),
     hospitals.map((hospital) => [
-      hospital.id,
+      hospital.name,
       ...labels.map((_, index) => numbers.count(hospital.labelCounts[index] ?? 0)),
       numbers.count(hospital.examples),
     ]),
@@ -219,7 +219,7 @@ export function hospitalsCard(view: RunView): Html | null {
     const { up, down } = bytesOf(view.exchanged.filter(isOwn));
     const { alone, together, difference } = compared(view, hospital.id);
     return [
-      named(seriesStyle(index), hospital.id),
+      named(seriesStyle(index), hospital.name),
       numbers.count(hospital.examples),
       say.roundsOf({ done: view.contributions.filter(isOwn).length, planned: rounds }),
       write(alone),

@@ -9,9 +9,10 @@ import type { Metrics } from '../../common/schemas/results/run-events.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
 import { lineChart, type LineSeries, type Point, type ReferenceLine } from '../charts/line.ts';
 import { lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
+import { compareWithLocalOnly } from '../../common/schemas/results/run-finding.ts';
 import { html, nothing, type Html } from '../html-escape.ts';
 import type { EvaluationEvent, EventOf } from '../run-history.ts';
-import { mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
+import { mainTest, measureIn, nameOf, scoreOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 
@@ -89,8 +90,11 @@ function references(view: RunView): readonly ReferenceLine[] {
   };
   const { result, say } = view;
   if (result?.centralised !== undefined) add(say.hospitals.bars.pooled, scoreOf(view, result.centralised));
-  if (result?.localOnly !== undefined) add(say.hospitals.bars.alone, scoreOf(view, result.localOnly));
   const main = mainTest(view);
+  // The curves are unweighted, whereas the headline may weight the test rows by each hospital's own labels.
+  const isWeighted = compareWithLocalOnly(main?.metrics, result?.localOnly)?.isOnOwnLabels === true;
+  if (result?.localOnly !== undefined)
+    add(isWeighted ? say.learning.aloneUnweighted : say.hospitals.bars.alone, scoreOf(view, result.localOnly));
   const measure = measureIn(view);
   add(say.learning.words, scoreBy(measure, main?.metrics.baseline));
   if (!isGenerative(view.plan.data.task) && measure === 'accuracy') add(say.learning.guessing, main?.guessing ?? null);
@@ -110,7 +114,7 @@ export function scoreCard(view: RunView): Html | null {
   const score = (evaluation: EvaluationEvent): number | null => scoreOf(view, evaluation.metrics, measure);
   const shared = evaluationPoints(mainEvaluations(view, null), score);
   const series: LineSeries[] = view.hospitals.map((hospital, index) => ({
-    name: hospital.id,
+    name: hospital.name,
     style: seriesStyle(index),
     points: evaluationPoints(mainEvaluations(view, hospital.id), score),
     hasMarkers: true,
@@ -188,7 +192,7 @@ function lossTable(view: RunView, heldOut: readonly Point[]): Html {
     const mean = meanOf(steps.map(({ loss }) => loss));
     return [
       first?.round === null || first === undefined ? say.allSteps : numbers.count(first.round),
-      first?.hospital ?? say.training,
+      first?.hospital ? nameOf(first.hospital, view.language) : say.training,
       numbers.count(steps.length),
       numbers.number(mean, 3),
       numbers.number(steps.at(-1)?.loss ?? Number.NaN, 3),
@@ -231,7 +235,7 @@ export function lossCard(view: RunView): Html | null {
   const maxPoints = Math.max(20, Math.min(maxPointsPerLine, Math.floor(maxPointsInAll / Math.max(1, byHospital.size))));
   const order = view.hospitals.map((hospital) => hospital.id);
   const series: LineSeries[] = [...byHospital].map(([hospital, group]) => ({
-    name: hospital ?? say.training,
+    name: hospital === null ? say.training : nameOf(hospital, view.language),
     style: seriesStyle(Math.max(0, order.indexOf(hospital ?? ''))),
     points: smooth(lossPoints(group), window, maxPoints),
     hasMarkers: false,
@@ -271,6 +275,8 @@ export function lossCard(view: RunView): Html | null {
 }
 
 export function localOnlyMetrics(view: RunView, hospital: string): Metrics | null {
-  const evaluation = view.evaluations.find((one) => one.setting === 'localOnly' && one.hospital === hospital);
+  const evaluation = view.evaluations.findLast(
+    (one) => one.setting === 'localOnly' && one.hospital === hospital && one.split === 'test',
+  );
   return evaluation?.metrics ?? null;
 }

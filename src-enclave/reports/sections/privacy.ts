@@ -4,7 +4,7 @@ import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.
 import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import { describePrivacy } from '../describe-privacy.ts';
 import { html, type Html } from '../html-escape.ts';
-import type { RunView } from '../run-view.ts';
+import { nameOf, type RunView } from '../run-view.ts';
 import { card, dataTable, namedNumbers, tableUnder } from '../tables.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
@@ -19,7 +19,7 @@ export function privacyCard(view: RunView): Html | null {
     byParty,
     namedNumbers(say.learning.columns.where, columns.people, columns.steps, columns.sampleRate, columns.noise),
     Object.entries(privacy.parties).map(([party, { people, steps, sampleRate, noiseMultiplier }]) => [
-      party === 'train' || decodePlan(plan).split ? allRows : party,
+      party === 'train' || decodePlan(plan).split ? allRows : nameOf(party, view.language),
       numbers.count(people),
       numbers.count(steps),
       numbers.percent(sampleRate),

@@ -5,7 +5,7 @@ import { renderWarning } from '../../common/i18n/warning-messages.ts';
 import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
-import { combinedBy, type RunView } from '../run-view.ts';
+import { combinedBy, nameOf, type RunView } from '../run-view.ts';
 import { describeSplit } from '../report-messages.ts';
 import { card, definitions, type Definition } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';
@@ -179,11 +179,14 @@ export function warningNotes({ warnings: all, plan, language, say: { page } }: R
   // A report is shared with others and states ε. This warning gives a rare label's exact number of patients, so it is shown only on screen.
   const warnings = all.filter(({ code }) => code !== 'positives-few');
   if (warnings.length === 0) return null;
+  const named = (text: string): string => text.replaceAll(/\bhospital-\d+\b/gu, (id) => nameOf(id, language));
   const items = warnings.map(({ code, message, note }) => {
     const isStored = language === 'en' && !interimWarningCodes.has(code);
     const own = isStored ? null : renderWarning({ code, note }, language, plan);
     return html`<li>
-      ${cautionMark}<span><b>${page.note}</b> ${own ?? html`<span lang="en">${message}</span>`}</span>
+      ${cautionMark}<span
+        ><b>${page.note}</b> ${own === null ? html`<span lang="en">${named(message)}</span>` : named(own)}</span
+      >
     </li>`;
   });
   return html`<ul class="warnings" aria-label="${page.warnings}">

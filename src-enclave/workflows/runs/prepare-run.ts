@@ -102,6 +102,7 @@ export type PreparedRun = {
   /** The fingerprint by which `evaluate` verifies that it has reproduced the run's split. */
   readonly splitSha256: string;
   readonly plainFile: TaskDataset['plainFile'];
+  readonly sampleConsent: TaskDataset['sampleConsent'];
   readonly leakage: DatasetLeakage;
   /** The registered dataset. Null if the data is a file or a sample. */
   readonly registered: OpenDataset | null;
@@ -419,6 +420,7 @@ async function prepareWith(
     inputsSha256: fingerprint,
     splitSha256: dataset.drawnSplitSha256 ?? splitSha256(dataset.examples),
     plainFile: chosen.plainFile,
+    sampleConsent: chosen.sampleConsent,
     leakage,
     registered,
     dataNotes: [

@@ -213,6 +213,7 @@ export class RunContext {
       startedAt: new Date().toISOString(),
       resumed: this.#isResumed,
       plan: this.prepared.plan,
+      ...(this.prepared.sampleConsent && { sampleConsent: this.prepared.sampleConsent }),
     };
     if (this.state.eventsBytes > 0) {
       yield event;

@@ -113,8 +113,8 @@ async function* remainingRounds(
       }
     }
     if (options.demo || options.secureAggregation || study.pads !== null)
-      for await (const message of federation.protections.lines(study.pads))
-        yield* context.emit({ kind: 'status', message });
+      for await (const line of federation.protections.lines(study.pads))
+        yield* context.emit({ kind: 'status', ...line });
     yield* schedule?.conclusions(context, federation) ?? [];
   }
 }

@@ -5,6 +5,7 @@ import { memo, useMemo, type ReactElement } from 'react';
 import {
   hasServerOptimiser,
   caseMessages,
+  compareWithLocalOnly,
   mainMetrics,
   scoreBy,
   isGenerative,
@@ -57,6 +58,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
   const alone = scoreBy(measure, summary.localOnly);
   // The reference lines show scores on the test set, like the headline result. The curves by round normally show the validation set.
   const tested = mainMetrics(summary);
+  const isWeighted = compareWithLocalOnly(tested, summary.localOnly)?.isOnOwnLabels === true;
   const result = scoreBy(measure, tested);
   const counted = scoreBy(measure, tested?.baseline);
   const commonest = measure === 'accuracy' ? (tested?.commonest ?? summary.guessing) : null;
@@ -70,7 +72,9 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
         },
         alone !== null && {
           id: 'alone',
-          label: t('home.accuracy.alone', { value: format.percent(alone) }),
+          label: t(isWeighted ? 'home.accuracy.aloneUnweighted' : 'home.accuracy.alone', {
+            value: format.percent(alone),
+          }),
           value: alone,
         },
         counted !== null && {

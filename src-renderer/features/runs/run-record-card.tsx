@@ -160,7 +160,8 @@ function useTrainingItems(plan: RunPlan, { summary }: RunRecord): KeyValueList {
       term: t('runs.record.training'),
       value: withOptions(
         'training',
-        t('runs.record.trainingValue', {
+        // DP-SGD samples patients at random instead of using the batch size.
+        t(plan.privacy ? 'runs.record.sampledValue' : 'runs.record.trainingValue', {
           epochs: describeEpochs(plan, summary, t, format),
           batch: format.count(training.batchSize),
           rate: describeRates(training.learningRate, format),

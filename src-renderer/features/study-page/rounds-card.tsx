@@ -102,17 +102,13 @@ export const RoundsCard = memo(({ names, recorded, reported, measure }: RoundsCa
     { id: 'shared', header: t('studies.progress.shared'), align: 'end', cell: ({ here }) => score(here?.shared) },
     {
       id: 'at',
-      header: t('studies.progress.columns.at'),
+      // A hospital knows only when it received a round's model, which is later if it was offline.
+      header: t(reported === undefined ? 'studies.progress.columns.received' : 'studies.progress.columns.at'),
       align: 'end',
       priority: 4,
       cell: ({ here, server }) => {
-        const atMs = here?.publishedAtMs ?? null;
-        if (atMs !== null) return <span className="num">{format.time(atMs)}</span>;
-        return server === undefined ? (
-          ''
-        ) : (
-          <span className="num">{format.dateTime(Date.parse(server.completedAt))}</span>
-        );
+        const atMs = server ? Date.parse(server.completedAt) : (here?.publishedAtMs ?? null);
+        return atMs === null ? '' : <span className="num">{format.dateTime(atMs)}</span>;
       },
     },
   ];

@@ -72,6 +72,7 @@ export const home: Texts<typeof english> = {
     all: 'Alle',
     guessing: 'Häufigstes Label {{value}}',
     alone: 'Nur lokal {{value}}',
+    aloneUnweighted: 'Nur lokal, ungewichtet {{value}}',
     band: 'Runde {{round}}',
     tagResult: 'Ergebnis: {{accuracy}}',
     result: 'Ergebnis {{value}}',

@@ -128,7 +128,7 @@ export const office: Texts<typeof english> = {
   },
   rounds: {
     help: 'Adapter und Modellkarte jeder Runde liegen im Ordner „results“.',
-    contributions: 'Genutzte Zeilen je Krankenhaus',
+    contributions: 'Genutzte Zeilen je Krankenhaus (auch mehrfach)',
     share: '{{hospital}} {{examples}}',
     examples: 'Genutzte Zeilen insgesamt',
   },

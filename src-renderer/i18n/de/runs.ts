@@ -149,6 +149,7 @@ export const runs: Texts<typeof english> = {
     epochsRun_one: '{{epochs}} Epoche nach der linearen Stufe',
     epochsRun_other: '{{epochs}} Epochen nach der linearen Stufe',
     epochsOpen: 'Epochenzahl nach der linearen Stufe festgelegt',
+    sampledValue: '{{epochs}}, eine Zufallsstichprobe der Patienten je Schritt, Lernrate {{rate}}',
     trainingValue: '{{epochs}}, Batchgröße {{batch}}, Lernrate {{rate}}',
   },
   partition: {

@@ -221,6 +221,7 @@ export const studies: Texts<typeof english> = {
     roundsHelp: 'wie von diesem Krankenhaus aufgezeichnet',
     columns: {
       examples: 'Hier genutzte Zeilen (auch mehrfach)',
+      received: 'Empfangen',
       hospitals: 'Beteiligte Krankenhäuser',
       at: 'Abgeschlossen um',
     },

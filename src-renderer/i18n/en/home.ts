@@ -72,6 +72,7 @@ export const home = defineTexts({
     all: 'All',
     guessing: 'Most common label {{value}}',
     alone: 'Local-only {{value}}',
+    aloneUnweighted: 'Local-only, unweighted {{value}}',
     band: 'round {{round}}',
     tagResult: 'Result: {{accuracy}}',
     result: 'Result {{value}}',

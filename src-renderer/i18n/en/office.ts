@@ -123,7 +123,7 @@ export const office = defineTexts({
   },
   rounds: {
     help: 'Each round’s adapter and model card are in the “results” folder.',
-    contributions: 'Rows used by each hospital',
+    contributions: 'Rows used by each hospital (can repeat)',
     share: '{{hospital}} {{examples}}',
     examples: 'Total rows used',
   },

@@ -146,6 +146,7 @@ export const runs = defineTexts({
     epochsRun_one: '{{epochs}} epoch after the linear stage',
     epochsRun_other: '{{epochs}} epochs after the linear stage',
     epochsOpen: 'epochs chosen after the linear stage',
+    sampledValue: '{{epochs}}, a random sample of the patients in each step, learning rate {{rate}}',
     trainingValue: '{{epochs}}, batch size {{batch}}, learning rate {{rate}}',
   },
   partition: {

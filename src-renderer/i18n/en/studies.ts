@@ -214,6 +214,7 @@ export const studies = defineTexts({
       examples: 'Rows used here (can repeat)',
       hospitals: 'Contributing hospitals',
       at: 'Completed at',
+      received: 'Received at',
     },
     missed: 'missed',
     waiting: 'in progress',

@@ -4,9 +4,9 @@ import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { heldCount } from '../../support/screens/office-scenarios.ts';
 
 it.each([
-  [true, [22, 17], ['34', '≈ 22', '≈ 17']],
+  [true, [22, 17], ['≈ 34', '≈ 22', '≈ 17']],
   [false, [22, 12], ['34', '22', '12']],
-])('marks the counts by label as approximate only if they are rounded (%s)', (isRounded, byLabel, shown) => {
+])('marks the counts as approximate only if they are rounded (%s)', (isRounded, byLabel, shown) => {
   const part = { rows: 34, byLabel };
   const feasibility = { training: part, test: part, people: 34, isRounded };
   const { table } = describeCount({ ...heldCount, feasibility }, sampleTerms(), 'en');

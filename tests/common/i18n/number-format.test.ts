@@ -71,7 +71,8 @@ describe('English', () => {
   test('epsilon has one decimal place, and none if it is large', () => {
     expect(en.epsilon(3.142)).toBe('3.1');
     expect(en.epsilon(0.4)).toBe('0.4');
-    expect(en.epsilon(12.4)).toBe('12');
+    expect(en.epsilon(12.43)).toBe('12');
+    expect(en.epsilon(2.75)).toBe('2.75');
     expect(en.epsilon(312.4)).toBe('312');
   });
 

@@ -46,11 +46,11 @@ export const counts = {
   untilAll: 'Die Summe braucht jedes Krankenhaus. Fehlt am {{time}} noch eines, wird keine Summe gebildet.',
   rows_one: '{{count}} Zeile',
   rows_other: '{{count}} Zeilen',
-  total: 'Es gibt {{rows}} in {{hospitals}} Krankenhäusern, davon {{test}} im Testdatensatz.',
+  total: 'Es gibt {{rows}} Zeilen in {{hospitals}} Krankenhäusern, davon {{test}} im Testdatensatz.',
   precision_one:
-    'Mit {{count}} Testfall von „{{label}}“ hätte eine Sensitivität von {{sensitivity}} ein 95-%-KI von {{range}}.',
+    'Mit {{cases}} Testfall von „{{label}}“ hätte eine Sensitivität von {{sensitivity}} ein 95-%-KI von {{range}}.',
   precision_other:
-    'Mit {{count}} Testfällen von „{{label}}“ hätte eine Sensitivität von {{sensitivity}} ein 95-%-KI von {{range}}.',
+    'Mit {{cases}} Testfällen von „{{label}}“ hätte eine Sensitivität von {{sensitivity}} ein 95-%-KI von {{range}}.',
   aurocPrecision: 'Eine AUROC von {{auroc}} ließe sich auf ±{{margin}} genau schätzen.',
   formula: 'Dies ist das Score-Intervall nach Wilson (1927).',
   formulas: 'Diese Intervalle folgen Wilson (1927) sowie Hanley und McNeil (1982).',
@@ -63,9 +63,9 @@ export const counts = {
   needed: 'Eine verlässliche Auswertung braucht {{cases}} Testfälle je Label und {{rows}} Testzeilen.',
   fewToLearn: 'Diese Labels haben weniger als {{cases}} Trainingsfälle: {{labels}}.',
   rounded:
-    'Zahlen unter {{smallest}} werden nicht gezeigt, die übrigen sind auf Vielfache von {{smallest}} abgerundet.',
+    'Zahlen unter {{smallest}} werden nicht gezeigt, die übrigen (≈) sind auf Vielfache von {{smallest}} abgerundet.',
   approximate:
-    'Die Summen sind ungefähr: Krankenhäuser mit einer Zahl unter {{smallest}} haben ihre Zahlen je Label zufällig auf Vielfache von {{smallest}} gerundet.',
+    'Die Summen sind ungefähr (≈): Krankenhäuser mit einer Zahl unter {{smallest}} haben diese und ihre Zahlen je Label zufällig auf Vielfache von {{smallest}} gerundet.',
   rareLabels:
     'In den Ergebnissen eines einzelnen Krankenhauses fehlen Labels, die dort weniger als {{smallest}} Testfälle haben.',
   inSum: 'Einbezogene Krankenhäuser: {{names, list}}.',
@@ -74,7 +74,8 @@ export const counts = {
   found: '{{found}} von {{cases}} Fällen mit „{{label}}“ gefunden (falsch positiv: {{alarms}})',
   fewToTell: 'Für ein verlässliches Ergebnis gibt es zu wenige Testzeilen oder Fälle.',
   exact: 'Diese Ergebnisse sind exakt: Differential Privacy (ε) gilt nicht für die Patienten im Testdatensatz.',
-  intervals: 'In Klammern: 95-%-KI.',
+  intervals: 'In Klammern: 95-%-KI, nach außen gerundet.',
+  roundedToo: 'Auch die Zahlen der Patienten und der positiven Fälle in diesen Hinweisen sind gerundet.',
   aurocWidened: 'Die AUROC beruht auf klassierten Scores; ihr Intervall ist entsprechend verbreitert.',
   aurocTooLow:
     'Sensitivität und Spezifität sind exakt und zeigen, dass die AUROC des Modells um mindestens {{shortfall}} unterschätzt wird.',

@@ -95,11 +95,21 @@ export const methods = {
   thenTuned:
     'Danach war ein Fine-Tuning vorgesehen ({{adapter}}); ein Vergleich mit der linearen Stufe an zurückgehaltenen Daten sollte entscheiden, welches Modell behalten wird.',
   tuned: 'Das Modell wurde durch parametereffizientes Fine-Tuning angepasst ({{adapter}}).',
-  settings:
-    'Das Training war mit dem Optimierer AdamW und diesen Einstellungen geplant: {{unit}} {{epochs}}; {{settings}}.',
+  settings: 'Das Training war mit dem Optimierer AdamW und diesen Einstellungen geplant: {{length}}; {{settings}}.',
+  ownSampling:
+    'Jeder Schritt nutzte eine Zufallsstichprobe der Patienten, deren Anteil sich aus der Größe des Krankenhauses ergab.',
+  fitted:
+    'Die Werte dieser Einstellungen gelten für große Datensätze und wurden an die tatsächliche Größe angepasst: {{names, list}}.',
+  server: {
+    attested: 'Jedes Krankenhaus prüfte den Server durch Remote-Attestierung, bevor es etwas sendete.',
+    simulated: 'Die Attestierung des Servers war simuliert.',
+    unattested: 'Der Server war nicht attestiert.',
+  },
+  pads: 'Die Verbindungen zum Server waren mit One-Time-Pads verschlüsselt.',
   epochs: 'Epochen',
   epochsPerRound: 'Epochen je Runde',
   noPrivacy: 'Differential Privacy war nicht vorgeschrieben.',
+  ownEpsilon: 'Dieses Krankenhaus wählte für seine eigenen Patienten das strengere ε = {{epsilon}}.',
   privacy:
     '{{training}} erfüllte Differential Privacy (DP-SGD; Abadi et al. 2016) mit ε = {{epsilon}} und δ = {{delta}}, je Patient, wenn die Daten eine Patienten-ID hatten, und sonst je Dokument. Diese Garantie gilt nicht für die berichteten Fallzahlen und Testergebnisse.',
   training: 'Das Training',
@@ -115,6 +125,7 @@ export const methods = {
     'Die Testdaten wurden zurückgehalten. Dieser Bericht kann nicht ausschließen, dass sie Patienten oder Texte mit den Trainingsdaten teilen.',
   calibration: {
     none: 'Wahrscheinlichkeiten und Schwelle wurden nicht angepasst, weil Differential Privacy das nicht abdecken würde.',
+    notHere: 'Dieses Krankenhaus kalibrierte nichts, weil seine Differential Privacy das nicht abdecken würde.',
     locally:
       'Das Modell der Studie wurde nicht kalibriert; das Folgende gilt nur für die Kopie des jeweiligen Krankenhauses.',
     onValidation: 'Die Kalibrierung nutzte den Validierungsdatensatz, sofern er mindestens zehn Dokumente hatte.',

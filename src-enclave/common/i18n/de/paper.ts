@@ -224,6 +224,8 @@ export const paper = {
     notBinary: 'ROC-, Precision-Recall- und Kalibrierungskurven gibt es nur für die Klassifikation mit zwei Labels.',
     notAllowed:
       'Die Studienbedingungen erlaubten den Krankenhäusern nicht, Testergebnisse zu senden. Daher gibt es keine gepoolten Ergebnisse.',
+    weighted:
+      'Mit Gewichtung der Dokumente nach den Label-Häufigkeiten des jeweiligen Krankenhauses betrug {{measure}} {{alone}} bei rein lokalem und {{together}} bei föderiertem Training. Die Tabellen sind ungewichtet.',
     noResults: 'Dieser Computer hat keine gepoolten Testergebnisse erhalten.',
     noValidation: 'Dieser Computer hat keine Ergebnisse der externen Validierung erhalten.',
     byHospital: 'Die Ergebnisse nach Krankenhaus stehen in {{exhibits}}.',
@@ -264,8 +266,9 @@ export const paper = {
     missing: 'Ein Strich steht für einen Wert, der nicht definiert ist oder nicht gespeichert wurde.',
     rareLabels:
       'Hatte ein Label in diesem Krankenhaus weniger als {{smallest}} Fälle, ist es ausgelassen, bei der Klassifikation auch seine Dokumente.',
-    rounded:
-      'Zahlen unter {{smallest}} sind unterdrückt, andere können auf Vielfache von {{smallest}} gerundet sein. Die Zeilen ergeben daher nicht immer die Summe.',
+    exactResults: 'Die Zahlen in den Testergebnissen sind exakt.',
+    otherTestRows:
+      'Das Modell wurde später an {{evaluated}} Dokumenten geprüft. Die Testdatensätze ändern sich, wenn ein Krankenhaus keine Ergebnisse sendet, Patienten widerrufen oder sich Dokumente mit den Trainingsdaten überschneiden.',
     labelsLeft: 'Labels, die nicht aufgeführt sind, weil für sie keine Ergebnisse gespeichert wurden: {{labels}}.',
     smallLabels:
       '* Zum Schutz der Patienten unterdrückt: Eine Fallzahl dieser Zeile liegt unter {{smallest}}, oder eine solche Zahl ließe sich aus ihr berechnen. Aus demselben Grund fehlt der Makro-F1.',
@@ -320,6 +323,7 @@ export const paper = {
     test: 'Testdatensatz',
     invited: 'Eingeladen',
     absent: 'Nicht beigetreten',
+    noResults: 'Keine Ergebnisse erhalten',
     notTrained: 'Nicht am Training beteiligt',
     joined: 'Der Studie beigetreten',
     named: 'In den Studienbedingungen genannt',

@@ -84,6 +84,7 @@ export const report = {
     model: 'Modell',
     training: 'Training',
     heldOut: 'Hold-out',
+    aloneUnweighted: 'Nur lokal, ungewichtet',
     heldOutRows: 'Hold-out-Daten',
     round: 'Runde',
     step: 'Schritt',
@@ -116,6 +117,7 @@ export const report = {
     accuracy: 'Genauigkeit',
     perplexity: 'Perplexität',
     comparison: 'Föderiertes vs. nur lokales Training',
+    numbered: 'Krankenhaus {{number}}',
     unweighted: 'Ungewichtet',
     weighted: ' Die Testzeilen sind nach den Label-Häufigkeiten des jeweiligen Krankenhauses gewichtet.',
     comparisonHelp: '{{name}} im Testdatensatz. Bei nur lokalem Training zeigt „Alle Krankenhäuser“ den Mittelwert.',
@@ -182,6 +184,19 @@ export const report = {
     timelineHelpServer: 'Dauer jeder Trainingsrunde auf dem Server.',
     rest: 'Overhead',
     server: 'Server',
+  },
+  protections: {
+    title: 'Einwilligung und Schutzmaßnahmen',
+    registered:
+      'Einwilligung: Der Lauf nutzte einen registrierten Datensatz, ohne die Patienten, die abgelehnt oder widerrufen hatten. Ihre Zahl steht im Bericht für eine Fachzeitschrift.',
+    attestation:
+      'Attestierung: Die Krankenhäuser prüften den simulierten Nachweis des Servers, bevor sie etwas sendeten.',
+    noAttestation: 'Attestierung: Dieser Lauf hat keine aufgezeichnet.',
+    pads: 'One-Time-Pads: Sie verschlüsselten die Verbindungen. Beide Exemplare jedes Schlüsselbuchs lagen auf diesem Computer.',
+    noPads: 'One-Time-Pads: Dieser Lauf hat keine aufgezeichnet.',
+    secure: 'Sichere Aggregation: Der Server sah nur die Summe der Updates aller Krankenhäuser.',
+    notSecure:
+      'Sichere Aggregation: Sie wurde nicht genutzt. Der Server konnte daher lesen, was jedes Krankenhaus für das Training sendete.',
   },
   people: {
     title: 'Schutz der Patienten',

@@ -47,11 +47,11 @@ export const counts = {
   untilAll: 'The total needs every hospital. If one is still missing on {{time}}, there will be no total.',
   rows_one: '{{count}} row',
   rows_other: '{{count}} rows',
-  total: 'There are {{rows}} in {{hospitals}} hospitals, with {{test}} in the test set.',
+  total: 'There are {{rows}} rows in {{hospitals}} hospitals, with {{test}} in the test set.',
   precision_one:
-    'With {{count}} test case of “{{label}}”, a sensitivity of {{sensitivity}} would have a 95% confidence interval of {{range}}.',
+    'With {{cases}} test case of “{{label}}”, a sensitivity of {{sensitivity}} would have a 95% confidence interval of {{range}}.',
   precision_other:
-    'With {{count}} test cases of “{{label}}”, a sensitivity of {{sensitivity}} would have a 95% confidence interval of {{range}}.',
+    'With {{cases}} test cases of “{{label}}”, a sensitivity of {{sensitivity}} would have a 95% confidence interval of {{range}}.',
   aurocPrecision: 'An AUROC of {{auroc}} would be estimated to within ±{{margin}}.',
   formula: 'This is the Wilson score interval (Wilson 1927).',
   formulas: 'These intervals follow Wilson (1927) and Hanley and McNeil (1982).',
@@ -62,9 +62,10 @@ export const counts = {
   more: '{{count}} more',
   needed: 'A reliable evaluation needs {{cases}} test cases of each label and {{rows}} test rows.',
   fewToLearn: 'These labels have fewer than {{cases}} training cases: {{labels}}.',
-  rounded: 'Counts below {{smallest}} are not shown, and the others are rounded down to multiples of {{smallest}}.',
+  rounded: 'Counts below {{smallest}} are not shown, and the others (≈) are rounded down to multiples of {{smallest}}.',
   approximate:
-    'The totals are approximate: hospitals with a count below {{smallest}} have rounded their counts by label at random to multiples of {{smallest}}.',
+    'The totals are approximate (≈): hospitals with a count below {{smallest}} have rounded it and their counts by label at random to multiples of {{smallest}}.',
+  roundedToo: 'The numbers of patients and positives in these notes are rounded too.',
   rareLabels: 'A hospital’s own results leave out labels with fewer than {{smallest}} test cases at that hospital.',
   inSum: 'Hospitals included: {{names, list}}.',
   on: '{{figure}}, on {{rows}} from {{names}}.',
@@ -72,7 +73,7 @@ export const counts = {
   found: 'Found {{found}} of {{cases}} cases of “{{label}}” (false positives: {{alarms}})',
   fewToTell: 'There are too few test rows or cases for a reliable result.',
   exact: 'These results are exact: differential privacy (ε) does not cover the patients in the test set.',
-  intervals: 'Brackets show 95% confidence intervals.',
+  intervals: 'Brackets show 95% confidence intervals, rounded outwards.',
   aurocWidened: 'The AUROC is computed from binned scores, and its interval is widened to allow for that.',
   aurocTooLow:
     'Sensitivity and specificity are exact, and show that the model’s AUROC is understated by at least {{shortfall}}.',

@@ -90,12 +90,21 @@ export const methods = {
   thenTuned:
     'The recipe then provided for fine-tuning ({{adapter}}), and for a comparison with the linear stage on held-out data to decide which model was kept.',
   tuned: 'The model was adapted by parameter-efficient fine-tuning ({{adapter}}).',
-  settings: 'Training was planned with the AdamW optimiser and these settings: {{unit}} {{epochs}}; {{settings}}.',
+  settings: 'Training was planned with the AdamW optimiser and these settings: {{length}}; {{settings}}.',
+  ownSampling: 'Each step used a random sample of the patients, at a rate that followed from each hospital’s size.',
+  fitted: 'The values of these settings apply to large datasets, and were adapted to the actual size: {{names, list}}.',
+  server: {
+    attested: 'Each hospital verified the server by remote attestation before it sent anything.',
+    simulated: 'The server’s attestation was simulated.',
+    unattested: 'The server was not attested.',
+  },
+  pads: 'The connections to the server were encrypted with one-time pads.',
   epochs: 'Epochs',
   epochsPerRound: 'Epochs per round',
   noPrivacy: 'Differential privacy was not required.',
   privacy:
     '{{training}} was differentially private (DP-SGD; Abadi et al. 2016) with ε = {{epsilon}} and δ = {{delta}}, per patient where the data had a patient ID and otherwise per document. This guarantee does not cover the reported counts and test results.',
+  ownEpsilon: 'This hospital chose the stricter ε = {{epsilon}} for its own patients.',
   training: 'Training',
   ownTraining: 'This hospital’s training',
   outsideEpsilon: 'Nor does it cover what the earlier adapter had learned.',
@@ -109,6 +118,7 @@ export const methods = {
     'The test data were held out. This report cannot rule out that they share patients or texts with the training data.',
   calibration: {
     none: 'Probabilities were not calibrated and no threshold was fitted, because differential privacy would not cover that.',
+    notHere: 'This hospital calibrated nothing, because its differential privacy would not cover that.',
     locally: 'The study’s model was not calibrated, and the following applies only to each hospital’s own copy.',
     onValidation: 'Calibration used the validation set, provided that it had at least ten documents.',
     onFolds:

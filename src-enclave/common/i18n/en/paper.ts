@@ -219,6 +219,8 @@ export const paper = {
       validation: 'The model was validated externally on {{rows}} documents from {{from}}.',
     },
     found: 'It identified {{found}} of {{cases}} documents labelled “{{label}}” (false positives: {{falseAlarms}}).',
+    weighted:
+      'With the documents weighted by each hospital’s own label frequencies, {{measure}} was {{alone}} for local-only and {{together}} for federated training. The tables are unweighted.',
     plots: 'Discrimination and calibration are shown in {{exhibits}}.',
     noCurves: 'No curves can be drawn, because only one label occurs in these results or no scores were recorded.',
     notBinary: 'ROC, precision-recall and calibration plots are drawn only for classification with two labels.',
@@ -263,8 +265,9 @@ export const paper = {
     missing: 'A dash marks a value that is undefined or was not recorded.',
     rareLabels:
       'If a label had fewer than {{smallest}} cases at this hospital, it is left out, and in classification so are its documents.',
-    rounded:
-      'Counts below {{smallest}} are suppressed and others may be rounded to multiples of {{smallest}}, so the rows may not add up.',
+    exactResults: 'The counts in the test results are exact.',
+    otherTestRows:
+      'The model was later evaluated on {{evaluated}} documents. The test sets change if a hospital sends no results, if patients withdraw, or if documents overlap with the training data.',
     labelsLeft: 'Labels that are not listed, because no results were recorded for them: {{labels}}.',
     smallLabels:
       '* Suppressed to protect patients: a count in this row is below {{smallest}}, or such a count would follow from it. The macro-F1 is omitted for the same reason.',
@@ -324,6 +327,7 @@ export const paper = {
     named: 'Named in the study’s terms',
     development: 'Training and validation sets',
     tests: 'Test sets',
+    noResults: 'No results were received',
     external: 'External validation',
     reasons: {
       unreadable: 'Unreadable',

@@ -84,6 +84,7 @@ export const report = {
     model: 'Model',
     training: 'Training',
     heldOut: 'Held-out',
+    aloneUnweighted: 'Local-only, unweighted',
     heldOutRows: 'Held-out data',
     round: 'round',
     step: 'step',
@@ -116,6 +117,7 @@ export const report = {
     accuracy: 'accuracy',
     perplexity: 'perplexity',
     comparison: 'Federated vs local-only training',
+    numbered: 'Hospital {{number}}',
     unweighted: 'Unweighted',
     weighted: ' The test rows are weighted by each hospital’s own label frequencies.',
     comparisonHelp: 'Test set {{name}}. For local-only training, “All hospitals” shows the mean.',
@@ -179,6 +181,17 @@ export const report = {
     timelineHelpServer: 'Duration of each training round on the server.',
     rest: 'Overhead',
     server: 'Server',
+  },
+  protections: {
+    title: 'Consent and protections',
+    registered:
+      'Consent: the run used a registered dataset, without the patients who had refused or withdrawn. The report for a journal gives their number.',
+    attestation: 'Attestation: the hospitals verified the server’s simulated evidence before they sent anything.',
+    noAttestation: 'Attestation: this run recorded none.',
+    pads: 'One-time pads: they encrypted the connections. Both copies of each pad book were on this computer.',
+    noPads: 'One-time pads: this run recorded none.',
+    secure: 'Secure aggregation: the server saw only the total of all hospitals’ updates.',
+    notSecure: 'Secure aggregation: it was not used, so the server could read what each hospital sent for training.',
   },
   people: {
     title: 'Patient privacy',

@@ -168,13 +168,14 @@ export function resultOfHospital(
 /**
  * Sets a round's total of training rows to 0, which means unknown, unless it is exact. In synchronous training with secure aggregation,
  * hospitals randomise their counts after an abandoned linear stage, and for any set of hospitals but the one in the terms
- * (federation/participants/secure-fedsgd-participant.ts).
+ * (federation/participants/secure-fedsgd-participant.ts). With a limit on a hospital's weight, they count at most that many rows.
  */
 export function withExactCounts(terms: StudyTerms, view: OfficeView): OfficeView {
-  const { mode, linear, isSecure, hospitals: named } = decodeTerms(terms);
+  const { mode, linear, isSecure, aggregation, hospitals: named } = decodeTerms(terms);
   if (mode !== 'steps' || !isSecure) return view;
   const hasOthers = view.hospitals.some(({ hospital, validates }) => !validates && !named.includes(hospital));
   const isExact = (hospitals: number): boolean =>
-    linear ? view.record !== undefined && !view.record.abandoned : hospitals === named.length && !hasOthers;
+    maxRowsIn(aggregation) === undefined &&
+    (linear ? view.record !== undefined && !view.record.abandoned : hospitals === named.length && !hasOthers);
   return { ...view, completed: view.completed.map((one) => (isExact(one.hospitals) ? one : { ...one, examples: 0 })) };
 }

@@ -292,11 +292,22 @@ const exchangedSchema = z.object({
 });
 export type Exchanged = z.infer<typeof exchangedSchema>;
 
+/** The protections of a simulation that do not follow from its plan. */
+const protectionSchema = z.enum(['attestation', 'pads']);
+export type Protection = z.infer<typeof protectionSchema>;
+
 export const metricsWithConfusion = { metrics: metricsSchema, confusion: confusionSchema.nullable() };
 
 export const runEventSchema = z.discriminatedUnion('kind', [
   /** The first event of a run. `startedAt` is ISO 8601 UTC. */
-  z.object({ kind: z.literal('started'), startedAt: z.string(), resumed: z.boolean(), plan: planSchema }),
+  z.object({
+    kind: z.literal('started'),
+    startedAt: z.string(),
+    resumed: z.boolean(),
+    plan: planSchema,
+    /** The consent of a built-in sample's invented patients. That of real patients is kept only in the encrypted data. */
+    sampleConsent: z.object({ isRecorded: z.boolean(), usable: z.int(), patients: z.int() }).optional(),
+  }),
   /** One optimiser step. `step` counts from 1 to `steps` within this setting and hospital, and `seconds` is the step's duration. */
   z.object({
     kind: z.literal('step'),
@@ -352,8 +363,13 @@ export const runEventSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('states'), hospital: z.string().nullable(), ...statesSchema.shape }),
   /** The connections of a simulation in the app that runs the study protocol. Each event replaces the previous one. */
   z.object({ kind: z.literal('links'), links: runLinksSchema }),
-  /** One sentence that says what the run is doing or whom it is waiting for. */
-  z.object({ kind: z.literal('status'), message: z.string(), fold: foldSchema.optional() }),
+  /** One sentence that says what the run is doing or whom it is waiting for. With `protection`, it says that one was used. */
+  z.object({
+    kind: z.literal('status'),
+    message: z.string(),
+    fold: foldSchema.optional(),
+    protection: protectionSchema.optional(),
+  }),
   /** A warning. For a warning about the data, `note` is a structured form that consumers can word themselves. */
   z.object({ kind: z.literal('warning'), code: z.string(), message: z.string(), note: codedNoteSchema.optional() }),
   /** The last event of a finished run, and the last thing that `--json` prints. */
