@@ -71,7 +71,7 @@ it('waits while pad books are missing or too small, and then trains with the rec
   expect(wrong).toMatchObject({ code: 2, printed: expect.stringContaining('holds no pad book for this hospital') });
 
   const joined = hospitals.map((name) => joinAs(name));
-  await joined[0]?.says(/Waiting for a pad book: The pad book has 2\.0 MB left/);
+  await joined[0]?.says(/Waiting for a pad book: The pad book has 2\.0 MB left.*The new book should hold \d/);
   await joined[1]?.says(/Waiting for a pad book: The server reports that it does not have its side/);
   const { book, left } = await readPadBookStatus(paths('drive/wards-for-birch/pads/*')[0] ?? '');
   expect(left).toEqual({ send: book.halfBytes, receive: book.halfBytes });
@@ -81,7 +81,7 @@ it('waits while pad books are missing or too small, and then trains with the rec
   for (const { code, printed } of await Promise.all(joined.map(({ ended }) => ended))) {
     expect(code, printed).toBe(0);
     expect(printed).toContain('All 2 rounds are complete');
-    expect(printed).not.toMatch(/declines|abandoned/);
+    expect(printed).not.toMatch(/declines|abandoned|warning: The pad book/);
   }
   const { view } = JSON.parse(await run('office show study --json'));
   expect(view.record).not.toHaveProperty('abandoned');

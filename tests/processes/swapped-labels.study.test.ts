@@ -69,5 +69,5 @@ it('pauses the hospital whose labels are swapped until they are confirmed, and w
   expect(ends[1]?.stdout).toMatch(/labels in the training set: no, yes.*"published".*labels in the test set/s);
   expect(readFileSync(join(state, 'status.json'), 'utf8')).not.toContain('swapped');
   const entries = await readEntries(dataFolders(store).ledger, { limit: 1000 });
-  expect(entries.filter(({ event }) => event.action === 'labels.confirmed')).toHaveLength(1);
+  expect(entries.filter(({ event }) => 'action' in event && event.action === 'labels.confirmed')).toHaveLength(1);
 });

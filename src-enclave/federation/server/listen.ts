@@ -8,6 +8,7 @@ import { AttestationError } from '../../security/attestation/errors.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { isLocalSocket } from '../../common/base/host-port.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
+import { ConnectionSlots } from './connection-slots.ts';
 import { createMetrics, type ServerMetrics } from './metrics.ts';
 import { socketPipe } from './socket-pipe.ts';
 import type { ServerLog } from './server-log.ts';
@@ -17,6 +18,8 @@ import { maxWireBytes } from '../../security/channel/records.ts';
 const pingMs = 20_000;
 /** The first application-defined WebSocket close code (RFC 6455, section 7.4.2). The close reason is one of our error codes. */
 const refusedCode = 4000;
+/** The close code "Try Again Later" in IANA's WebSocket Close Code Number Registry. */
+const fullCode = 1013;
 
 export type Address = { readonly host: string; readonly port: number };
 
@@ -81,10 +84,23 @@ export async function listen(options: ListenOptions): Promise<Listening> {
   sockets.on('error', () => {});
   sockets.on('connection', (socket: WebSocket) => void serve(socket));
 
+  const { maxConnections } = options;
+  const slots = new ConnectionSlots<WebSocket>(maxConnections);
+  const turnAway = (socket: WebSocket): void => {
+    const code = 'too-many-connections';
+    metrics.onEnd(code);
+    log('connection-refused', { code, hospital: null, limit: maxConnections });
+    socket.close(fullCode, `${code} ${maxConnections}`);
+  };
+
   const serve = async (socket: WebSocket): Promise<void> => {
     // Even a rejected socket needs an error listener, because an unhandled error would end the process.
     socket.on('error', () => {});
-    if (sockets.clients.size > options.maxConnections) return socket.close(1013, 'too-many-connections');
+    const displaced = slots.open(socket);
+    if (displaced === socket) return turnAway(socket);
+    displaced?.terminate();
+    socket.once('message', () => slots.advance(socket, 'handshaking'));
+    socket.once('close', () => slots.close(socket));
     let isAlive = true;
     const ping = setInterval(() => {
       if (!isAlive) return socket.terminate();
@@ -98,9 +114,11 @@ export async function listen(options: ListenOptions): Promise<Listening> {
     const pipe = socketPipe(socket, metrics.onBytes);
     let hospital: string | null = null;
     try {
-      await server.serve(pipe, (named) => {
-        hospital = named;
-      });
+      await server.serve(
+        pipe,
+        (named) => (hospital = named),
+        () => slots.advance(socket, 'admitted'),
+      );
     } catch (error) {
       const code = codeOf(error);
       metrics.onEnd(code);

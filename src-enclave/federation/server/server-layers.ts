@@ -49,6 +49,8 @@ export type ServerLayersWork = {
   readonly limits: CutLimits;
   readonly train: TrainServerLayers;
   readonly model: (adapter: NamedTensors) => Pick<BackModel, 'answer' | 'forget'>;
+  /** Deletes what only further training would need. */
+  readonly endTraining?: () => Promise<void>;
 };
 
 type ServerLayersOptions = {
@@ -138,6 +140,7 @@ export class ServerLayers {
   async finish(): Promise<void> {
     this.#isFinished = true;
     for (const hospital of this.#options.terms.hospitals) await this.#options.cache.remove(hospital);
+    await this.#options.work.endTraining?.();
   }
 
   /** Handles a frame from a hospital. @throws ChannelError for an invalid or unexpected one; Failure plan-mismatch, disk-full. */

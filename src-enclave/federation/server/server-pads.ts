@@ -10,7 +10,7 @@ import { sumBy } from '../../common/base/sums.ts';
 import { listArchive } from '../../common/base/tar-archive.ts';
 import type { PadShortage } from '../../common/schemas/study/pad-use.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
+import { padSizesOf } from '../../ml/recipe/pad-need.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import { PadBook, readLeft, readPadBookStatus, type OpenPad } from '../../security/channel/pad-book.ts';
@@ -51,6 +51,8 @@ export class ServerPads {
   readonly #termsHash: string;
   readonly #folder: string | null;
   readonly #state: string;
+  /** The book that each hospital has last asked for. */
+  readonly #wanted = new Map<string, string>();
 
   constructor({ terms, padsFolder, folder }: Pick<StudyServerOptions, 'terms' | 'padsFolder' | 'folder'>) {
     this.#terms = terms;
@@ -68,6 +70,7 @@ export class ServerPads {
       if (request !== null && !existsSync(side)) throw new ChannelError('pad-missing');
       return await PadBook.open(side);
     }
+    this.#wanted.set(hospital, request.book);
     const copies = this.#sealed().filter(
       ({ header }) => header.id === request.book && header.owner.hospital === hospital,
     );
@@ -77,21 +80,23 @@ export class ServerPads {
   }
 
   /**
-   * Returns the hospitals whose books on this server are missing, used up or possibly too small.
+   * Returns the hospitals whose books on this server are missing, used up or too small.
    * @param rows The training rows of all hospitals, or 0 until they are counted.
    */
   async shortages(hospitals: readonly string[], rows: number): Promise<ReadonlyMap<string, PadShortage>> {
     const shortages = new Map<string, PadShortage>();
     if (this.#terms.channel !== 'pad') return shortages;
-    const neededBytes = padBytesNeeded(this.#terms, rows / this.#terms.hospitals.length || statedRows(this.#terms)[0]);
+    const sizes = padSizesOf(this.#terms, rows / this.#terms.hospitals.length || undefined);
     const distinct = new Map(this.#sealed().flatMap((one) => (isWhole(one) ? [[one.header.id, one] as const] : [])));
     const sealed = groupBy([...distinct.values()], ({ header }) => header.owner.hospital);
     for (const hospital of hospitals) {
       const books = await this.#suppliesOf(hospital, sealed.get(hospital) ?? []);
       const leftBytes = sumBy(books, (book) => book.leftBytes);
-      const isSmall = sumBy(books, (book) => book.halfBytes) < neededBytes;
-      const kind = books.length === 0 ? 'missing' : leftBytes === 0 ? 'empty' : isSmall ? 'small' : null;
-      if (kind !== null) shortages.set(hospital, { kind, leftBytes, neededBytes });
+      const isSmall = sumBy(books, (book) => book.halfBytes) < Math.max(sizes.expected, sizes.toBegin);
+      const wanted = this.#wanted.get(hospital);
+      const isMissing = books.length === 0 || (wanted !== undefined && !distinct.has(wanted));
+      const kind = isMissing ? 'missing' : leftBytes === 0 ? 'empty' : isSmall ? 'small' : null;
+      if (kind !== null) shortages.set(hospital, { kind, leftBytes, neededBytes: sizes.suggested });
     }
     return shortages;
   }

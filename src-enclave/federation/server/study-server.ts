@@ -200,9 +200,14 @@ export class StudyServer {
   /**
    * Serves one connection until it ends, and then closes it.
    * @param onNamed Receives the hospital's name as soon as it is claimed, possibly before the hospital has authenticated.
+   * @param onAdmitted Called once a hospital or the study office has authenticated.
    * @throws ChannelError or Failure with the reason why the connection ended.
    */
-  async serve(given: Transport, onNamed: (hospital: string) => void = () => {}): Promise<void> {
+  async serve(
+    given: Transport,
+    onNamed: (hospital: string) => void = () => {},
+    onAdmitted = (): void => {},
+  ): Promise<void> {
     const { makeEvidence } = this.#options;
     let pad: OpenPad | undefined;
     try {
@@ -229,6 +234,7 @@ export class StudyServer {
         // Close any earlier connection, because a pad book can be open only once at a time.
         this.#presence.close(hospital);
       }
+      onAdmitted();
       const isPadded = hospital !== null && this.#options.terms.channel === 'pad';
       const openPad = isPadded
         ? async (request: PadRequest | null) => (pad = await this.#pads.open(hospital, request))

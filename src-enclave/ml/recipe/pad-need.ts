@@ -1,9 +1,10 @@
-// Derives from a study's terms how large a hospital's pad book must be. It assumes the largest vocabulary and the longest training that
-// the terms allow, so most studies use much less (docs/explanations/channel.md).
+// Derives from a study's terms how large a hospital's pad book must be. A hospital that runs out waits for a further book, so the
+// suggested size is a small multiple of the expected traffic, and not the most that the terms allow (docs/explanations/channel.md).
 
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { maxSteps } from './response-limits.ts';
+import { allRowsIn, expectedExtent } from './study-course.ts';
 import { studyTraffic } from './study-traffic.ts';
 
 /** Returns the numbers of training rows at each hospital for which the size of a pad book is stated. */
@@ -16,8 +17,21 @@ export function statedRows({ expected }: StudyTerms): readonly [number, number] 
 const reserveBytes = 15e6;
 /** An allowance for twenty more short connections, which the linear stage needs if hospitals take turns being online. */
 const turnsBytes = 30e6;
-/** The terms do not state the length of the model's vectors, which is assumed to be at most this. */
-const maxWidth = 8192;
+/** What one connection discards at most. */
+const connectionBytes = 4.2e6;
+/** The last mebibyte of a book is not used, and a connection discards at least another. */
+const unusableBytes = 2 * 2 ** 20;
+/** The terms do not state the length of the model's vectors. It is assumed to be the first number, and never more than the second. */
+const [usualWidth, maxWidth] = [768, 8192];
+/** The factors on the expected traffic. They allow for a larger vocabulary, and the first also for a restart or a longer last round. */
+const margins = { study: 2, linearStage: 1.5 };
+
+const inWholeMegabytes = (bytes: number): number => 1e6 * Math.ceil(bytes / 1e6);
+
+function allowanceOf(terms: StudyTerms): number {
+  const { mode, linear } = decodeTerms(terms);
+  return reserveBytes + (mode === 'rounds' && linear ? turnsBytes : 0);
+}
 
 /** Returns the most that a hospital sends or receives in the study, if it takes part in so many synchronous steps. */
 function largestTraffic(terms: StudyTerms, rows: number, steps: number): number {
@@ -25,20 +39,45 @@ function largestTraffic(terms: StudyTerms, rows: number, steps: number): number 
   return Math.max(up, down);
 }
 
-/**
- * Returns the size of a book, in bytes for each direction and rounded up to whole megabytes. The hidden states of a split study are not
- * included, because they depend on the length of the texts.
- * @param rowsPerHospital The maximum mean number of training rows of a hospital. It matters only in synchronous training and with many labels.
- */
-export function padBytesNeeded(terms: StudyTerms, rowsPerHospital: number): number {
+/** Returns the size of a book that lasts for the largest vocabulary and the longest training that the terms allow. */
+export function padBytesAtMost(terms: StudyTerms, rowsPerHospital: number): number {
   const rows = rowsPerHospital * terms.hospitals.length;
   // A round's adapter may be sent again when the round is announced, and a download of SPF's deltas may be interrupted.
   const repeated = (terms.rounds + 1) * terms.adapterBytes + (terms.deltaBytes ?? 0) / 2;
-  const { mode, linear } = decodeTerms(terms);
-  const turns = mode === 'rounds' && linear ? turnsBytes : 0;
-  return 1e6 * Math.ceil((reserveBytes + largestTraffic(terms, rows, maxSteps(terms, rows)) + repeated + turns) / 1e6);
+  return inWholeMegabytes(allowanceOf(terms) + largestTraffic(terms, rows, maxSteps(terms, rows)) + repeated);
 }
 
-/** Returns the pads with which a hospital is sure to complete the linear stage. */
-export const padBytesToBegin = (terms: StudyTerms, rowsPerHospital: number): number =>
-  largestTraffic(terms, rowsPerHospital * terms.hospitals.length, 0);
+/** The sizes of a hospital's pad books, in bytes for each direction. They exclude the hidden states of a split study. */
+type PadSizes = {
+  /** The size to issue, in whole megabytes. */
+  readonly suggested: number;
+  /** Books that hold less will probably run out. */
+  readonly expected: number;
+  /** What a hospital should have before it begins the linear stage. */
+  readonly toBegin: number;
+};
+
+/**
+ * @param rows The hospital's training rows.
+ * @param tokens The mean length of a row.
+ */
+export function padSizesOf(
+  terms: StudyTerms,
+  rows = statedRows(terms)[0],
+  tokens = terms.expected?.tokens ?? assumedSize.tokens,
+): PadSizes {
+  const extent = expectedExtent(terms, { rows, allRows: allRowsIn(terms, rows), tokens, validates: false });
+  const trafficIn = (steps: number): number => {
+    const { up, down } = studyTraffic(terms, { ...extent, steps, width: usualWidth });
+    return Math.max(up, down);
+  };
+  const traffic = trafficIn(extent.steps);
+  const atMost = padBytesAtMost(terms, Math.max(rows, extent.rows / terms.hospitals.length));
+  // Under earlier terms, a hospital cannot wait for a further book.
+  if (!terms.waitsForPads) return { suggested: atMost, expected: atMost, toBegin: 0 };
+  return {
+    suggested: Math.min(atMost, inWholeMegabytes(allowanceOf(terms) + margins.study * traffic)),
+    expected: traffic + connectionBytes,
+    toBegin: Math.min(largestTraffic(terms, extent.rows, 0), margins.linearStage * trafficIn(0)) + unusableBytes,
+  };
+}

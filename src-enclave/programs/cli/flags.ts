@@ -115,7 +115,7 @@ export const padIssueFlags: readonly FlagGroup[] = [
   [
     'Options:',
     ['--hospitals <a,b,…>', 'hospitals that get a book', 'all in the terms'],
-    ['--size <bytes>', 'amount of data that each side can send, such as 1GB', 'the most that the study may need'],
+    ['--size <bytes>', 'amount of data that each side can send, such as 1GB', 'about twice the estimated traffic'],
   ],
   officeKeyGroup,
   output,

@@ -99,8 +99,13 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
     case 'offline':
       if (event.code === outsideHoursCode)
         return `${event.message} Training resumes on ${localTime(event.sinceMs + event.retryInMs)}; leave this command running.`;
-      if (event.code === padWantedCode)
-        return `Waiting for a pad book: ${event.message} Leave this command running; no progress is lost.`;
+      if (event.code === padWantedCode) {
+        const size =
+          event.pad && event.pad.kind !== 'missing'
+            ? ` The new book should hold ${formatBytes(event.pad.neededBytes)}.`
+            : '';
+        return `Waiting for a pad book: ${event.message}${size} Leave this command running; no progress is lost.`;
+      }
       return `Offline: ${event.message} Retrying in ${Math.round(event.retryInMs / 1000)} s; no progress is lost.`;
     case 'announced':
       return `Round ${event.round} of ${event.rounds} started${event.deadline === null ? '' : `; its deadline is ${localTime(event.deadline)}`}.`;
@@ -229,7 +234,9 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     if (event.kind === 'working') return;
     heard.push(event);
     if (event.kind === 'finished') last = event;
-    const isPast = atMs < startedMs && transientEventKinds.has(event.kind);
+    // Each start checks the pad books again, and there may be a further one by now.
+    const isAboutPads = event.kind === 'warning' && event.code === 'pad-book-small';
+    const isPast = atMs < startedMs && (transientEventKinds.has(event.kind) || isAboutPads);
     const count = event.kind === 'count' && event.count.training !== 'begun' ? event.count : null;
     if (count && (count.pooled ?? count.feasibility)) asked.say(countLines(withHospitalNames(terms, count), terms));
     tell(event, isPast ? null : describe(withHospitalNames(terms, event)));

@@ -5,7 +5,7 @@ import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { readOfficeFolder } from '../../federation/server/office-folder.ts';
-import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
+import { padSizesOf } from '../../ml/recipe/pad-need.ts';
 import { formatBytes } from '../../reports/format.ts';
 import { splitNames } from '../../common/schemas/study/name-lists.ts';
 import { issuePadFolders } from '../../workflows/studies/office-pads.ts';
@@ -22,7 +22,7 @@ export async function issuePads(study: string, target: string, asked: Invocation
   const [named, size] = [optionalText(given, 'hospitals'), optionalText(given, 'size')];
   const chosen = named === null ? everyoneIn(terms) : splitNames(named).map((name) => invitedHospital(terms, name));
   const hospitals = [...new Set(chosen)];
-  const halfBytes = size === null ? padBytesNeeded(terms, statedRows(terms)[0]) : parseSize(size);
+  const halfBytes = size === null ? padSizesOf(terms).suggested : parseSize(size);
   const passphrase = await officePassphrase(study, asked);
   const made = await issuePadFolders({ folder, hospitals, halfBytes, target, passphrase });
   const data = terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"';

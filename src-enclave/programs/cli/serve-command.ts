@@ -49,7 +49,9 @@ export async function serve(file: string | null, { given, context, tell, print }
   const log: ServerLog = (event, fields) => logger[logLevels[event]](fields, event);
   const state =
     optionalText(given, 'state') ?? (file === null ? requiredText(given, 'state') : `${files.terms.id}-server`);
-  sealFolder(state, folderKeySchema.nullable().parse(jsonOrNull(process.env[stateKeyVariable] ?? '')), isPlainAtServer);
+  // Only a simulation sets this variable, when it starts its server.
+  const stateKey = process.env[stateKeyVariable];
+  sealFolder(state, folderKeySchema.nullable().parse(jsonOrNull(stateKey ?? '')), isPlainAtServer);
   await keepAwake();
   const serving = await serveStudy({
     files,
@@ -66,7 +68,13 @@ export async function serve(file: string | null, { given, context, tell, print }
       // Only the server of a split study needs to load the engines and the model code.
       const { openServerLayers } = await import('../../workflows/runs/split/server-layers-training.ts');
       const threads = usualThreads(context.cores);
-      return await openServerLayers(terms, { storeRoot: context.storeRoot, threads, folder, log });
+      return await openServerLayers(terms, {
+        storeRoot: context.storeRoot,
+        threads,
+        folder,
+        log,
+        keepsCheckpoint: stateKey !== undefined,
+      });
     },
   });
   const { terms, address } = serving;

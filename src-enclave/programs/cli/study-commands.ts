@@ -46,7 +46,7 @@ import { localDate } from '../../reports/local-time.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { nameFailure } from '../../common/i18n/name-failure.ts';
 import { identifierOf, nameProblem, tidyName } from '../../common/schemas/study/real-names.ts';
-import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
+import { padSizesOf, statedRows } from '../../ml/recipe/pad-need.ts';
 import { formatCount } from '../../reports/format.ts';
 import { shellWord } from './run-to-end.ts';
 
@@ -101,7 +101,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       release: productVersion(),
       terms,
       ...files,
-      ...(terms.channel === 'pad' && { padBookBytes: padBytesNeeded(terms, statedRows(terms)[0]) }),
+      ...(terms.channel === 'pad' && { padBookBytes: padSizesOf(terms).suggested }),
       ...(differences && { differences }),
       ...(warnings.length > 0 && { warnings }),
       ...(advice.length > 0 && { advice }),
@@ -149,11 +149,12 @@ function unattestedAdvice(terms: StudyTerms): readonly string[] {
 
 function padBookAdvice(path: string, terms: StudyTerms): readonly string[] {
   const [usualRows, manyRows] = statedRows(terms);
-  const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);
+  const [usual, large] = [usualRows, manyRows].map((rows) => `${padSizesOf(terms, rows).suggested / 1e6}MB`);
   const command = `Create each party’s folder with its pad book: cloister pad issue ${shellWord(path)} DRIVE --size ${usual}`;
   if (decodeTerms(terms).mode === 'split')
     return [command, 'Add the size of that hospital’s hidden states, which cloister simulate --method split reports.'];
-  const margin = 'That size assumes the most traffic that the terms allow, so it exceeds the estimate.';
+  const margin =
+    'That size allows for up to twice the estimated traffic. A hospital that runs out waits for a further book.';
   const rows = `It covers up to ${formatCount(usualRows)} training rows at each hospital. For ${formatCount(manyRows)} rows, use ${large}.`;
   return usual === large ? [command, margin] : [command, margin, rows];
 }

@@ -75,7 +75,11 @@ export function openPads(root: string): Pads {
     const added = await Promise.all(
       (await readRegister()).map(async ({ path, ...book }) => ({ path, record: await recordAt(path, book, true) })),
     );
-    const found = await Promise.all((await booksOn(shelf)).map(async ([path, book]) => await foundAt(path, book)));
+    // A study continues with the further books that are put beside an issued one.
+    const issued = added.filter(({ path, record }) => record.owner && basename(dirname(path)) === shelfName);
+    const shelves = new Set([shelf, ...issued.map(({ path }) => dirname(path))]);
+    const shelved = (await Promise.all([...shelves].map(booksOn))).flat();
+    const found = await Promise.all(shelved.map(async ([path, book]) => await foundAt(path, book)));
     return [...added, ...found];
   };
 

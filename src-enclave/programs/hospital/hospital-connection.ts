@@ -82,6 +82,8 @@ export type HospitalConnectionEvent<Event> =
       readonly message: string;
       readonly sinceMs: number;
       readonly retryInMs: number;
+      /** Present if the hospital waits for a pad book. */
+      readonly lacking?: 'empty' | 'missing';
     }
   | { readonly kind: 'pad-burned'; readonly code: 'pad-restored' | 'pad-skipped'; readonly message: string }
   | ParticipantEvent<Event>;
@@ -130,11 +132,11 @@ function isTransient(error: unknown): boolean {
   return error instanceof Error && error.name === 'TimeoutError';
 }
 
-/** True if another pad book, or the server's side of this one, would let the hospital continue. */
-const wantsPads = (error: unknown): boolean =>
-  error instanceof ChannelError
-    ? error.code === 'pad-empty'
-    : error instanceof Failure && (error.cause === 'pad-empty' || error.cause === 'pad-missing');
+/** Returns what would let the hospital continue: another pad book (`empty`), or the server's side of this one (`missing`). */
+function lackOfPads(error: unknown): 'empty' | 'missing' | null {
+  const code = error instanceof ChannelError ? error.code : error instanceof Failure && error.cause;
+  return code === 'pad-empty' ? 'empty' : code === 'pad-missing' ? 'missing' : null;
+}
 
 /** True if the server failed the policy or uses a different one. In both cases the study office may have renewed the policy. */
 const isPolicyFailure = (error: unknown): boolean =>
@@ -212,12 +214,12 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         }
         if (error instanceof ServerRefused) yield { kind: 'refused', code: error.reason, checks: error.checks };
         const isDoubtful = isUnauthenticatedRefusal(error) && ++refusals < maxRefusals;
-        const waitsForPads = invitation.terms.waitsForPads === true && wantsPads(error);
-        if (!isDoubtful && !waitsForPads && !isTransient(error)) throw asRefusal(error);
+        const lacking = invitation.terms.waitsForPads ? lackOfPads(error) : null;
+        if (!isDoubtful && !lacking && !isTransient(error)) throw asRefusal(error);
         sinceMs ??= clock.now();
         const retryInMs = Math.min(maxRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
         const { code, message } = described(error);
-        yield { kind: 'offline', code: waitsForPads ? padWantedCode : code, message, sinceMs, retryInMs };
+        yield { kind: 'offline', code, message, sinceMs, retryInMs, ...(lacking && { code: padWantedCode, lacking }) };
         // An abort ends the pause. Its generic error is discarded, so that the next line throws the signal's own reason.
         await pause(retryInMs, undefined, { signal }).catch(() => {});
         signal.throwIfAborted();

@@ -35,7 +35,7 @@ import { HospitalStatusFile } from './hospital-status-file.ts';
 import { hospitalSite, linearHostOf } from './hospital-site.ts';
 import { keyExchanger, type Credentials, type KeyedLink } from './key-exchange.ts';
 import { clear } from './message-contents.ts';
-import { checkPadSupply } from './pad-supply.ts';
+import { checkPadSupply, ownPadSizes } from './pad-supply.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
@@ -356,8 +356,14 @@ class HospitalRun {
       case 'warning':
         yield event;
         return;
+      case 'offline': {
+        const { lacking, ...offline } = event;
+        yield lacking
+          ? { ...offline, pad: { kind: lacking, neededBytes: ownPadSizes(this.#opened).suggested } }
+          : offline;
+        return;
+      }
       case 'connecting':
-      case 'offline':
       case 'refused':
       case 'verified':
       case 'pad-burned':

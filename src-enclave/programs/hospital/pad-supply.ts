@@ -5,7 +5,7 @@ import { sumBy } from '../../common/base/sums.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { padUseOf, padWantedCode } from '../../common/schemas/study/pad-use.ts';
 import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
-import { padBytesNeeded, padBytesToBegin } from '../../ml/recipe/pad-need.ts';
+import { padSizesOf } from '../../ml/recipe/pad-need.ts';
 import { formatBytes, formatCount } from '../../reports/format.ts';
 import { booksIn, type ShelvedBook } from '../../security/channel/pad-shelf.ts';
 import { ownerOf } from './hospital-link.ts';
@@ -19,6 +19,12 @@ const leftIn = (books: readonly ShelvedBook[]): number => sumBy(books, ({ left }
 
 const sayShort = (left: number, needed: number, what: string): string =>
   `The pad book has ${formatBytes(left)} left, but ${what} may need ${formatBytes(needed)}.`;
+
+/** Returns the sizes of pad books for this hospital's own rows. */
+export function ownPadSizes({ invitation, model: { train } }: Pick<Opened, 'invitation' | 'model'>) {
+  if (train.length === 0) return padSizesOf(invitation.terms);
+  return padSizesOf(invitation.terms, train.length, sumBy(train, ({ ids }) => ids.length) / train.length);
+}
 
 /**
  * Reports how long the pads will last. Running out within the linear stage could make the whole study abandon it, so a hospital with too
@@ -41,10 +47,12 @@ export async function* checkPadSupply(
   const hasTrained = (await folder.earlierEvents()).some(({ event }) => event.kind === 'published');
   const isBeginning = !validates && !hasTrained && (await folder.linear.read()) === null;
 
-  const toBegin = terms.waitsForPads && hasStage && isBeginning ? padBytesToBegin(terms, model.train.length) : 0;
+  const sizes = ownPadSizes({ invitation, model });
+  const toBegin = hasStage && isBeginning ? sizes.toBegin : 0;
   if (isIssued && left < toBegin) {
     const message = `${sayShort(left, toBegin, 'the study’s first stage')} Ask the study office for another pad book.`;
-    yield { kind: 'offline', code: padWantedCode, message, sinceMs: Date.now(), retryInMs: lookEveryMs };
+    const pad = { kind: 'small', neededBytes: sizes.suggested } as const;
+    yield { kind: 'offline', code: padWantedCode, message, sinceMs: Date.now(), retryInMs: lookEveryMs, pad };
     while ((left = leftIn(await readBooks())) < toBegin) {
       await pause(lookEveryMs, undefined, { signal }).catch(() => {});
       signal.throwIfAborted();
@@ -58,14 +66,14 @@ export async function* checkPadSupply(
       kind: 'status',
       message: `The pad book has enough one-time pads for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} at ${formatBytes(bytes)} in each direction. Each new connection uses about 1 MB more.`,
     };
-  const needed = padBytesNeeded(terms, model.train.length);
-  if (!isBeginning || left + toleranceBytes >= needed) return;
+  if (!isBeginning || (left >= toBegin && left + toleranceBytes >= sizes.expected)) return;
+  const needed = sizes.suggested;
   // Nothing can replace the linear extractor, so its stage is attempted anyway.
   const declines = (!terms.waitsForPads || left < toBegin) && hasStage && terms.recipe.form === undefined;
   if (declines) folder.declineLinearStage();
   const outcome = declines
     ? 'This hospital therefore declines the linear stage. If that stage is still to come, the whole study trains without it and may be much less accurate.'
-    : 'Most studies use far less. If it runs out, this hospital needs another pad book from the study office.';
+    : 'Ask the study office for another pad book in time. This hospital waits if it runs out.';
   const note = { code: declines ? 'pad-book-declines' : 'pad-book-small', args: { left, needed } };
   yield {
     kind: 'warning',

@@ -34,7 +34,7 @@ import { protectOfficeKey, unlockOfficeKey } from '../../federation/server/offic
 import { listeningAddress, serveStudy, type Serving } from '../../federation/server/serve-study.ts';
 import { logLevels } from '../../federation/server/server-log.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
-import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
+import { padSizesOf } from '../../ml/recipe/pad-need.ts';
 import { createOffice, createStudy } from '../../workflows/studies/create-study.ts';
 import { issuePadFolders, moveServerPads } from '../../workflows/studies/office-pads.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
@@ -82,7 +82,7 @@ async function make({ form, folder, storeRoot, runsRoot, passphrase }: Work<'mak
     return made.terms;
   };
   const terms = await (folder === null ? createStudy(null, choices) : create(folder));
-  const pads = terms.channel === 'pad' && { padBytes: padBytesNeeded(terms, statedRows(terms)[0]) };
+  const pads = terms.channel === 'pad' && { padBytes: padSizesOf(terms).suggested };
   return { terms, ...(like && { differences: differencesFrom(like, terms) }), ...pads };
 }
 

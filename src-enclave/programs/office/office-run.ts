@@ -29,7 +29,7 @@ import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../common/schemas/study/counts.ts';
 import { sayCountStatus } from '../../common/i18n/count-messages.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
-import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
+import { padSizesOf, statedRows } from '../../ml/recipe/pad-need.ts';
 import { withExactCounts } from '../../common/schemas/results/result-model.ts';
 import { withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
 
@@ -131,7 +131,7 @@ function studyOf({ path, terms, officeKey }: OfficeFolder, server: string): Offi
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
   const canServe = isSimulated && server.startsWith('ws:');
   const pads = terms.channel === 'pad' && {
-    padSizes: statedRows(terms).map((rows) => ({ rows, bytes: padBytesNeeded(terms, rows) })),
+    padSizes: statedRows(terms).map((rows) => ({ rows, bytes: padSizesOf(terms, rows).suggested })),
   };
   const ofKey = { officeKey, ...(hasPassphrase(path) && { hasPassphrase: true }) };
   return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, ...ofKey, ...pads };

@@ -102,7 +102,11 @@ export function openRelay(
     if (silence !== null) clearTimeout(silence);
     const told = reason.toString('utf8');
     const code = fault?.code ?? (/^[a-z][a-z-]{0,40}$/.test(told) ? told : 'transport-closed');
-    listener.onClose(code, fault?.message ?? 'The connection to the server was lost.');
+    const limit = /^too-many-connections (\d{1,6})$/.exec(told)?.[1];
+    const lost = limit
+      ? `The server has reached its limit of ${limit} connections.`
+      : 'The connection to the server was lost.';
+    listener.onClose(code, fault?.message ?? lost);
   });
   return {
     send: async (bytes) => {

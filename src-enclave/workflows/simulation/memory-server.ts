@@ -54,7 +54,10 @@ export async function openMemoryServer(
 ): Promise<MemoryServer> {
   const { terms, serverState: folder } = study;
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const layers = decodeTerms(terms).mode === 'split' ? await openServerLayers(terms, { ...computer, folder }) : null;
+  const layers =
+    decodeTerms(terms).mode === 'split'
+      ? await openServerLayers(terms, { ...computer, folder, keepsCheckpoint: true })
+      : null;
   let server: StudyServer;
   try {
     server = StudyServer.open({

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { createPadBook, readPadBookStatus } from '../../security/channel/pad-book.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { padBytesNeeded } from '../../ml/recipe/pad-need.ts';
+import { padBytesAtMost } from '../../ml/recipe/pad-need.ts';
 
 /** The usual size of a book in each direction. It lasts for a run on the sample letters. */
 const usualBytes = 48e6;
@@ -36,7 +36,7 @@ export class SimulatedPads {
       terms.deltaBytes ?? 0,
     );
     const needed =
-      decodeTerms(terms).mode === 'split' ? Infinity : padBytesNeeded(terms, rows / terms.hospitals.length);
+      decodeTerms(terms).mode === 'split' ? Infinity : padBytesAtMost(terms, rows / terms.hospitals.length);
     this.#halfBytes = Math.min(roomy, needed);
   }
 

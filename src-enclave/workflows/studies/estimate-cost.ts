@@ -14,13 +14,14 @@ import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import type { CostRequest, StudyCost } from '../../common/schemas/study/study-cost.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
+import { allRowsIn, expectedExtent, type HospitalSize } from '../../ml/recipe/study-course.ts';
 import { studyTraffic, type Traffic } from '../../ml/recipe/study-traffic.ts';
 import { measurePace, sequenceProducts, type Computer } from '../runs/compute/measure-pace.ts';
 import { heldWeightBytes, trainingComputing } from '../runs/compute/model-computing.ts';
 import { shieldedFactor, stepCost } from '../runs/plan/expected-work.ts';
 import { rowSpace } from '../runs/plan/row-space.ts';
 import { activationsOf, processBytes } from '../runs/plan/study-memory.ts';
-import { allRowsIn, heldOutShare, studyWork, type HospitalSize, type StudyWork } from '../runs/plan/study-work.ts';
+import { heldOutShare, studyWork, type StudyWork } from '../runs/plan/study-work.ts';
 import { openNamedModel } from '../runs/run-model.ts';
 import { bytesPerToken } from '../../ml/training/activations/state-bytes.ts';
 import { stepBytes, tokensWithin } from '../../ml/training/batching/step-memory.ts';
@@ -61,12 +62,7 @@ function trafficOf(terms: StudyTerms, size: HospitalSize, work: StudyWork, width
       down: terms.adapterBytes + (terms.deltaBytes ?? 0),
       roundTrips: 10,
     };
-  const traffic = studyTraffic(terms, {
-    steps: work.steps,
-    rows: size.allRows,
-    tokens: size.allRows * Math.min(tokens, size.tokens),
-    width,
-  });
+  const traffic = studyTraffic(terms, { ...expectedExtent(terms, size), width });
   const { split } = decodeTerms(terms);
   const states = split ? (1 + heldOutShare) * size.rows * tokens * bytesPerToken(split.format, width) : 0;
   return { ...traffic, up: traffic.up + states };

@@ -8,6 +8,7 @@ import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { hospitalsOf } from '../studies/hospitals-tab.tsx';
 import { useServerMessages } from '../trust/two-sides.tsx';
+import { booksOfStudy, currentBook } from '../trust/pad-facts.ts';
 import { pads, usePads } from '../trust/use-pads.ts';
 import { LivePanel, type Lane } from './live-panel.tsx';
 import { ownLink } from './study-lanes.ts';
@@ -15,14 +16,15 @@ import { useQuestionModel } from '../question/question-models.ts';
 
 const padEveryMs = 2000;
 
-/** Returns the study's pad book, which is read again when there has been traffic. */
+/** Returns the study's current pad book, which is read again when there has been traffic. */
 function usePadBook(study: StudyView | null): PadBookRecord | undefined {
   const id = study?.agreement?.padBook ?? null;
   const traffic = useThrottled(id && study?.bytesOut, padEveryMs, id ?? '');
   useEffect(() => {
     if (id !== null) void pads.check();
   }, [id, traffic]);
-  return usePads(({ books }) => books?.find((book) => book.id === id));
+  const books = usePads((state) => state.books);
+  return study && books ? currentBook(booksOfStudy(books, study)) : undefined;
 }
 
 type StudyPanelProps = { readonly roles: StudyRoles; readonly children: ReactNode };

@@ -58,7 +58,10 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
     return (
       <Tag tone={state === 'none' || shortage ? 'caution' : 'neutral'}>
         {shortage
-          ? t(`office.pads.shortages.${shortage.kind}`, { size: format.count(shortage.neededBytes / 1e6) })
+          ? t(`office.pads.shortages.${shortage.kind}`, {
+              left: format.count(Math.floor(shortage.leftBytes / 1e6)),
+              size: format.count(shortage.neededBytes / 1e6),
+            })
           : t(`office.pads.states.${state}`)}
       </Tag>
     );

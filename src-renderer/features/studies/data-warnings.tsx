@@ -3,6 +3,8 @@
 import type { ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import { WarningNotes } from '../home/warning-notes.tsx';
+import { booksOfStudy } from '../trust/pad-facts.ts';
+import { usePads } from '../trust/use-pads.ts';
 
 /** `HospitalWarnings` derives these from the terms, so that they appear before the study's process has reported them. */
 const shownFromTerms = new Set(['hospital-too-small', 'counts-outside-epsilon']);
@@ -19,11 +21,16 @@ const aboutResults = new Set([
 /** These need an action while the study runs. */
 const aboutConnection = new Set(['pad-book-small', 'pad-restored', 'flower-refused']);
 
-export function DataWarnings({ study: { state, progress } }: { readonly study: StudyView }): ReactElement {
+export function DataWarnings({ study }: { readonly study: StudyView }): ReactElement {
+  const { state, progress } = study;
+  const books = booksOfStudy(usePads((pads) => pads.books) ?? [], study);
+  const padBytes = books.reduce((total, { halfBytes }) => total + halfBytes, 0);
+  const isSettled = ({ code, note }: (typeof progress.warnings)[number]): boolean =>
+    code === 'pad-book-small' && note?.code === code && books.length > 1 && padBytes >= Number(note.args['needed']);
   const isUrgent = (code: string): boolean => state === 'running' && aboutConnection.has(code);
   return (
     <WarningNotes
-      warnings={progress.warnings.filter(({ code }) => !shownFromTerms.has(code))}
+      warnings={progress.warnings.filter((warning) => !shownFromTerms.has(warning.code) && !isSettled(warning))}
       isMinor={(code) => !aboutResults.has(code) && !isUrgent(code)}
     />
   );

@@ -11,6 +11,21 @@ export function padName({ id }: Pick<PadBookRecord, 'id'>): string {
   return `PB-${id.slice(0, 8)}`;
 }
 
+/** Returns the book that a hospital agreed with, and the others that were issued to it for the same study, oldest first. */
+export function booksOfStudy(books: readonly PadBookRecord[], { agreement, termsHash, hospital }: StudyView) {
+  return books
+    .filter(
+      ({ id, owner }) => id === agreement?.padBook || (owner?.termsHash === termsHash && owner.hospital === hospital),
+    )
+    .toSorted((one, other) => one.createdAt.localeCompare(other.createdAt));
+}
+
+/** Returns the book that the study is using or, between connections, the one with the most pads left. */
+export function currentBook(books: readonly PadBookRecord[]): PadBookRecord | undefined {
+  const leftIn = (book: PadBookRecord): number => padWays(book)[0]?.leftBytes ?? 0;
+  return books.find(({ state }) => state === 'in-use') ?? books.toSorted((a, b) => leftIn(b) - leftIn(a))[0];
+}
+
 const losses = ['pad-skipped', 'pad-restored'] as const;
 /** An event that wasted part of a pad book, as reported in a study's warnings. */
 export type PadLoss = { readonly code: (typeof losses)[number]; readonly atMs: number };

@@ -140,7 +140,7 @@ export const office: Texts<typeof english> = {
     shortages: {
       missing: 'Noch nicht auf dem Server',
       empty: 'Aufgebraucht',
-      small: 'Zu klein: Bis zu {{size}} MB können nötig sein',
+      small: 'Zu klein: {{left}} MB übrig, {{size}} MB empfohlen',
     },
     create: 'Erstellen …',
     createAll: 'Ordner erstellen …',

@@ -135,7 +135,7 @@ export const office = defineTexts({
     shortages: {
       missing: 'Not on the server yet',
       empty: 'Used up',
-      small: 'Too small: up to {{size}} MB may be needed',
+      small: 'Too small: {{left}} MB left, {{size}} MB suggested',
     },
     create: 'Create…',
     createAll: 'Create the folders…',

@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { WebSocket } from 'ws';
 import { listen, type ListenOptions } from '../../../src-enclave/federation/server/listen.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { openedToyServer } from './toy-study.ts';
@@ -31,6 +32,48 @@ it('survives a rejected client that then sends malformed frames', async () => {
   await once(socket, 'close');
   const health = await fetch(`http://${address.host}:${address.port}/health`);
   expect(health.status).toBe(200);
+});
+
+async function openSocket({ host, port }: typeof anyPort): Promise<WebSocket> {
+  const socket = new WebSocket(`ws://${host}:${port}`).on('error', () => undefined);
+  onTestFinished(() => socket.terminate());
+  await once(socket, 'open');
+  return socket;
+}
+
+/** Returns a server that counts the connections' messages, and admits a connection at its second one. */
+function admittingServer() {
+  const [server, heard] = [openedToyServer(temporaryFolder()), { messages: 0 }];
+  vi.spyOn(server, 'serve').mockImplementation(async (pipe, _onNamed, onAdmitted) => {
+    for (let own = 1; ; own++) {
+      await pipe.receive();
+      if (own === 2) onAdmitted?.();
+      heard.messages++;
+    }
+  });
+  const send = async (socket: WebSocket): Promise<void> => {
+    const before = heard.messages;
+    socket.send(Buffer.of(0));
+    await expect.poll(() => heard.messages).toBe(before + 1);
+  };
+  return { server, send };
+}
+
+it('closes silent connections first, then unfinished handshakes, and never a member’s', async () => {
+  const { server, send } = admittingServer();
+  const log = vi.fn<ListenOptions['log']>();
+  const { address } = await listening({ server, log, maxConnections: 3 });
+  const [member, stalled, silent] = [await openSocket(address), await openSocket(address), await openSocket(address)];
+  for (const socket of [member, member, stalled]) await send(socket);
+  for (const displaced of [silent, stalled]) {
+    const [, next] = await Promise.all([once(displaced, 'close'), openSocket(address)]);
+    await send(next);
+    await send(next);
+  }
+  const [code, reason] = await once(new WebSocket(`ws://${address.host}:${address.port}`), 'close');
+  expect([code, String(reason)]).toEqual([1013, 'too-many-connections 3']);
+  expect(log.mock.calls).toEqual([['connection-refused', { code: 'too-many-connections', hospital: null, limit: 3 }]]);
+  expect(member.readyState).toBe(WebSocket.OPEN);
 });
 
 it('names the flag whose address is already in use', async () => {

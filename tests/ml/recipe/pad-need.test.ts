@@ -1,9 +1,9 @@
-// The stated size of a pad book, against the sums of a linear stage with a large vocabulary and against the server's plan of steps.
+// The largest size of a pad book, against the sums of a linear stage with a large vocabulary and against the server's plan of steps.
 
 import { expect, it } from 'vitest';
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import { padUseOf } from '../../../src-enclave/common/schemas/study/pad-use.ts';
-import { padBytesNeeded } from '../../../src-enclave/ml/recipe/pad-need.ts';
+import { padBytesAtMost } from '../../../src-enclave/ml/recipe/pad-need.ts';
 import { steppingPlan } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
 import { fitLinearStage } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
 import { maxSumBytes } from '../../../src-enclave/ml/training/linear/fit-vocabulary.ts';
@@ -30,7 +30,7 @@ it('covers a linear stage with a vocabulary of 14,000 words, within a factor of 
   await new LinearSite({ ...shape, train, encoder: toyEncoder }).run(counted());
   const terms = { ...(await smallTerms()), steps };
   const linear = { words: true, maxBytes: maxSumBytes({ outputs: 2, width, words: true }) };
-  const added = padBytesNeeded({ ...terms, steps: { ...steps, linear } }, 50) - padBytesNeeded(terms, 50);
+  const added = padBytesAtMost({ ...terms, steps: { ...steps, linear } }, 50) - padBytesAtMost(terms, 50);
   expect(added).toBeGreaterThan(sent);
   expect(added).toBeLessThan(4 * sent);
 });
@@ -44,6 +44,6 @@ it('covers the planned steps with two restarts and a doubled last round, for any
   for (let rows = 5; rows < 50_000; rows = Math.ceil(1.1 * rows))
     for (const known of [{ isLong: false }, { isLong: true, maxEpochs: 6 }]) {
       const ofRound = plan.lengthFor(2 * rows, { rounds: 3, ...known }).steps;
-      expect(padBytesNeeded(terms, rows)).toBeGreaterThan(6 * ofRound * padUseOf(terms).bytes);
+      expect(padBytesAtMost(terms, rows)).toBeGreaterThan(6 * ofRound * padUseOf(terms).bytes);
     }
 });

@@ -9,7 +9,7 @@ import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
 import { costRows, costWarnings, studyCostSchema } from '../../../src-enclave/common/schemas/study/study-cost.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
-import { padBytesNeeded } from '../../../src-enclave/ml/recipe/pad-need.ts';
+import { padSizesOf } from '../../../src-enclave/ml/recipe/pad-need.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
 import { sampleCost } from '../../support/screens/cost-sample.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -46,7 +46,10 @@ it.each<GivenFlags>([
   const [small, large] = [costOf(5000), costOf(50_000)];
   expect(large.computeSeconds / small.computeSeconds).toBeGreaterThan(5);
   expect(large.computeSeconds / small.computeSeconds).toBeLessThan(10);
-  expect(Math.max(large.bytesUp, large.bytesDown)).toBeLessThan(padBytesNeeded(terms, 50_000));
+  const traffic = Math.max(large.bytesUp, large.bytesDown);
+  const { suggested, expected, toBegin } = padSizesOf({ ...terms, waitsForPads: true }, 50_000);
+  expect(suggested).toBeGreaterThan(Math.max(traffic, expected, toBegin));
+  expect(suggested).toBeLessThan(3 * traffic + 45e6);
   expect(sampleCost({ terms, validates: true }).bytesUp).toBeLessThan(small.bytesUp);
 });
 

@@ -13,6 +13,7 @@ import type { HospitalEvent, ServerAnswer } from '../../../src-enclave/common/sc
 import { studyFiles, type StudyRecipe } from '../../../src-enclave/common/schemas/study/study.ts';
 import { simulatedProvider } from '../../../src-enclave/federation/server/evidence/simulated.ts';
 import { StudyServer } from '../../../src-enclave/federation/server/study-server.ts';
+import { hasCheckpoint, hasTrainingEnded } from '../../../src-enclave/workflows/runs/split/server-checkpoint.ts';
 import { openServerLayers } from '../../../src-enclave/workflows/runs/split/server-layers-training.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { makeStudyOnDisk } from '../../support/federation/study-on-disk.ts';
@@ -59,6 +60,8 @@ async function trained(more: Partial<StudyRecipe> = {}) {
   const nobody = async () => await Promise.reject(new TypeError('there is no registered dataset'));
   const data = { folderKey: async () => null, openData: nobody, expectPermitted: nobody };
   await runHospital(job, { ...around, data, takeTurn: async () => await Promise.resolve(() => undefined) });
+  // The kept model must answer without the checkpoint.
+  await expect.poll(() => [hasTrainingEnded(state), hasCheckpoint(state)]).toEqual([true, false]);
   return { events, job, around };
 }
 

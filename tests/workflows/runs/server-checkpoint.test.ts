@@ -76,3 +76,12 @@ it('reports a damaged piece', async () => {
     message: expect.stringContaining('folder checkpoint'),
   });
 });
+
+it('leaves no weights when training ends, even during a write or before a late one', async () => {
+  const folder = temporaryFolder();
+  const checkpoint = await ServerCheckpoint.open(folder, pieceLength);
+  await checkpoint.write(positionAt(1));
+  await Promise.all([checkpoint.write(positionAt(2)), checkpoint.end()]);
+  await checkpoint.write(positionAt(3));
+  expect(readdirSync(folder)).toEqual(['training-ended']);
+});

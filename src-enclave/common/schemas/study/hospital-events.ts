@@ -18,6 +18,7 @@ import { waitNoteSchema } from './study.ts';
 import { countTopics } from './count-terms.ts';
 import { countViewSchema } from './counts.ts';
 import { membersViewSchema } from './members.ts';
+import { padWantedSchema } from './pad-use.ts';
 import { participationSchema } from '../results/stage-record.ts';
 import { failureSchema } from '../results/run-record.ts';
 
@@ -55,6 +56,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     message: z.string(),
     sinceMs: z.number(),
     retryInMs: z.number(),
+    pad: padWantedSchema.optional(),
   }),
   z.object({
     kind: z.literal('announced'),

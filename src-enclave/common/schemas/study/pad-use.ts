@@ -10,13 +10,17 @@ export type PadUse = { readonly bytes: number; readonly each: 'round' | 'step' }
 /** The code of the `offline` event of a hospital that waits for a pad book. */
 export const padWantedCode = 'pad-wanted';
 
-/** What the server lacks for a hospital. Books are `small` if together they hold less than the study may need. */
+/** What the server lacks for a hospital. Books are `small` if together they hold less than its expected traffic. */
 export const padShortageSchema = z.object({
   kind: z.enum(['missing', 'empty', 'small']),
   leftBytes: z.number(),
+  /** The suggested size of a book. */
   neededBytes: z.number(),
 });
 export type PadShortage = z.infer<typeof padShortageSchema>;
+
+/** Why a hospital waits for a pad book, and the size that it should ask for. */
+export const padWantedSchema = padShortageSchema.omit({ leftBytes: true });
 
 /** Returns the overhead on top of the tensor values: the message with its tensor names, and the keys of its authentication tags. */
 const overheadBytes = (terms: Pick<StudyTerms, 'adapterBytes'>): number => 1000 + Math.ceil(terms.adapterBytes / 50);

@@ -7,13 +7,12 @@ import { isGenerative, supports } from '../../../common/schemas/tasks/index.ts';
 import { paceMeter, tokenProducts, usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
 import { trainingComputing } from '../../../workflows/runs/compute/model-computing.ts';
 import { askedWindow, readsStatements, windowFor } from '../../../workflows/runs/plan/choose-reading.ts';
+import { assumedPassages, promptTokens } from '../../../ml/recipe/assumed-reading.ts';
 import {
   expectedWork,
   defaultFolds,
-  promptTokens,
   shieldedFactor,
   type RunShape,
-  assumedPassages,
 } from '../../../workflows/runs/plan/expected-work.ts';
 import { openNamedModel } from '../../../workflows/runs/run-model.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { DeltaFiles } from '../../../federation/shared/sparse-deltas.ts';
-import { checkpointPieces } from '../split/server-checkpoint.ts';
+import { removeCheckpoint } from '../split/server-checkpoint.ts';
 
 export const serverStateIn = (runFolder: string): string => join(runFolder, 'federation', 'server');
 
@@ -12,5 +12,5 @@ export const deltasOfRun = (runFolder: string): DeltaFiles => new DeltaFiles(ser
 /** Call it once the run has finished. Its adapter then has the deltas, and nothing reads the checkpoint any more. */
 export async function removeServerWeights(runFolder: string): Promise<void> {
   await deltasOfRun(runFolder).remove();
-  await checkpointPieces(serverStateIn(runFolder)).remove();
+  await removeCheckpoint(serverStateIn(runFolder));
 }

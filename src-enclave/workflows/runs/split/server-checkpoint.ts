@@ -2,6 +2,7 @@
 // pieces beside the journal, so that only one checkpoint stays on disk, and reading it needs neither a large buffer nor a second copy.
 
 import { existsSync } from 'node:fs';
+import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
 import { sharedMessage } from '../../../common/i18n/shared-failure.ts';
@@ -17,14 +18,25 @@ import {
 /** Released versions used this name. */
 const journalName = 'back-half';
 
+/** An empty file that marks the end of training, after which the server needs no room for checkpoints. */
+const endedFile = 'training-ended';
+
 /** Arrays of at most this many values stay in the journal. */
 const defaultPieceLength = 2 ** 23;
 
 /** True once training has saved a checkpoint in this folder. */
 export const hasCheckpoint = (folder: string): boolean => existsSync(join(folder, `${journalName}.0`));
 
-export const checkpointPieces = (folder: string): FloatFiles =>
+export const hasTrainingEnded = (folder: string): boolean => existsSync(join(folder, endedFile));
+
+const checkpointPieces = (folder: string): FloatFiles =>
   new FloatFiles(join(folder, 'checkpoint'), sharedMessage('serverCheckpointDamaged'));
+
+export async function removeCheckpoint(folder: string): Promise<void> {
+  // The journal goes first, so that it never refers to pieces that are gone.
+  for (const slot of [0, 1]) await rm(join(folder, `${journalName}.${slot}`), { force: true });
+  await checkpointPieces(folder).remove();
+}
 
 /**
  * Returns the least disk space that a split study with these SPF deltas needs on its server: the deltas of all rounds but the last, and
@@ -37,16 +49,20 @@ export class ServerCheckpoint {
   readonly #journal: Journal;
   readonly #files: FloatFiles;
   readonly #pieceLength: number;
+  readonly #folder: string;
+  #writing: Promise<void> = Promise.resolve();
+  #ending: Promise<void> | null = null;
 
-  private constructor(journal: Journal, files: FloatFiles, pieceLength: number) {
+  private constructor(journal: Journal, folder: string, pieceLength: number) {
     this.#journal = journal;
-    this.#files = files;
+    this.#folder = folder;
+    this.#files = checkpointPieces(folder);
     this.#pieceLength = pieceLength;
   }
 
   /** @throws Failure run-invalid, no-permission. */
   static async open(folder: string, pieceLength = defaultPieceLength): Promise<ServerCheckpoint> {
-    return new ServerCheckpoint(await openJournal(folder, journalName), checkpointPieces(folder), pieceLength);
+    return new ServerCheckpoint(await openJournal(folder, journalName), folder, pieceLength);
   }
 
   /** @throws Failure run-invalid. */
@@ -74,7 +90,22 @@ export class ServerCheckpoint {
   }
 
   /** The arrays must not change until this has finished. @throws Failure disk-full, no-permission. */
-  async write({ snapshot, safeguards: { watch }, ...place }: TrainingPosition): Promise<void> {
+  async write(position: TrainingPosition): Promise<void> {
+    if (this.#ending === null) await (this.#writing = this.#write(position));
+  }
+
+  /** Deletes the checkpoint for good. The study office can end a study in the middle of a round, so later writes are ignored. */
+  async end(): Promise<void> {
+    await (this.#ending ??= this.#end());
+  }
+
+  async #end(): Promise<void> {
+    await Promise.allSettled([this.#writing]);
+    await removeCheckpoint(this.#folder);
+    await writeFile(join(this.#folder, endedFile), '', { mode: 0o600 });
+  }
+
+  async #write({ snapshot, safeguards: { watch }, ...place }: TrainingPosition): Promise<void> {
     const [{ length }, pieceLength] = [snapshot.parameters, this.#pieceLength];
     if (length <= pieceLength)
       return void (await this.#journal.write(writeTrainingPosition(place, snapshot, { watch })));

@@ -32,12 +32,14 @@ import { roundedAnswer } from '../../../ml/training/activations/rounded-answer.t
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import type { ThreadChoice } from '../../../common/options/threads.ts';
-import { hasCheckpoint, ServerCheckpoint, serverDiskBytes } from './server-checkpoint.ts';
+import { hasCheckpoint, hasTrainingEnded, ServerCheckpoint, serverDiskBytes } from './server-checkpoint.ts';
 
 type BackSurroundings = ThreadChoice & {
   readonly storeRoot: string;
   readonly folder: string;
   readonly log?: ServerLog;
+  /** True in a simulation, which reads the checkpoint after the last round, and deletes it itself. */
+  readonly keepsCheckpoint?: boolean;
 };
 
 /** The engine reads only the weights that its programs use, which are those after the cut. */
@@ -77,10 +79,11 @@ async function openUpperLayers(
  */
 export async function openServerLayers(
   terms: StudyTerms,
-  { folder, ...computer }: BackSurroundings,
+  { folder, keepsCheckpoint, ...computer }: BackSurroundings,
 ): Promise<OpenServerLayers> {
   const { recipe, rounds, model, deltaBytes = 0 } = terms;
-  if (!hasCheckpoint(folder)) await expectRoom(folder, serverDiskBytes(deltaBytes, rounds), 'Training with SPF');
+  if (!hasCheckpoint(folder) && !hasTrainingEnded(folder))
+    await expectRoom(folder, serverDiskBytes(deltaBytes, rounds), 'Training with SPF');
   const checkpoint = forQuestion(await openNamedModel(computer.storeRoot, model.name), recipe);
   const { definition, executor } = await openUpperLayers(checkpoint, terms, computer).catch((error: unknown) => {
     checkpoint.close();
@@ -166,6 +169,11 @@ export async function openServerLayers(
           roundedAnswer(await kept.answer(...asked), limits.classes, hasLabelSets(recipe.task)),
         forget: (hospital) => kept.forget(hospital),
       };
+    },
+    // The published adapters, and a model that the server keeps, come from the study's database and the deltas.
+    endTraining: async () => {
+      afterRound = null;
+      if (!keepsCheckpoint) await saved.end();
     },
     close: async () => {
       await executor.dispose();
