@@ -6,6 +6,9 @@ import {
   type OfficeRound,
   type OfficeView,
 } from '../common/schemas/study/office.ts';
+import type { Action, OfficeAccount } from '../common/schemas/study/account/account-types.ts';
+import { accountOf, isOver } from '../common/schemas/study/account/study-account.ts';
+import { sayEffect, sayEnding } from '../common/i18n/account-messages.ts';
 import { reportedLoss } from '../common/schemas/dp/dp-plan.ts';
 import { formatBytes, plural } from './format.ts';
 import { localTime } from './local-time.ts';
@@ -19,6 +22,7 @@ import { sayAbandoned } from '../common/i18n/stage-messages.ts';
 
 const states: Readonly<Record<ReturnType<typeof shownStateOf>, string>> = {
   invited: 'invited, has not joined yet',
+  reset: 'was reset, and must open its new invitation',
   excused: 'excused, so the study does not wait for it until it reconnects',
   left: 'has left the study',
   away: 'not connected',
@@ -27,11 +31,11 @@ const states: Readonly<Record<ReturnType<typeof shownStateOf>, string>> = {
 };
 
 function describeHospital(
-  { hospital, state, isAwaited, late, lastHeard, progress, validates }: OfficeHospital,
+  { hospital, state, isAwaited, late, lastHeard, progress, validates, resetAt }: OfficeHospital,
   view: OfficeView,
 ): string {
   return [
-    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[shownStateOf({ state, isAwaited }, view)]}`,
+    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[shownStateOf({ state, isAwaited, resetAt }, view)]}`,
     ...(validates ? ['validation only'] : []),
     ...(late ? [renderMessage(latenessPhrase(late))] : []),
     ...(isAwaited
@@ -76,23 +80,43 @@ const padLines = ({ hospitals }: OfficeView): readonly string[] =>
 /** The lines about single hospitals that `cloister office follow` prints whenever they are new. */
 const warningLines = (view: OfficeView): readonly string[] => [...lateLines(view), ...padLines(view)];
 
+/** The server's sentence words the same account, and adds the progress. That of an earlier release may not mention an early end. */
+export function describeState({ sentence }: OfficeView, account: OfficeAccount): string {
+  const [ending] = sayEnding(account, 'en');
+  return ending !== undefined && isOver(account) ? ending : sentence;
+}
+
+const commands: Readonly<Partial<Record<Action['kind'], string>>> = {
+  start: 'To start training, run cloister office resume.',
+  resume: 'To resume it, run cloister office resume.',
+  invite: 'To invite another hospital, run cloister invite.',
+  end: 'To end the study, run cloister office end.',
+};
+
+/** Lists the commands with which the office can go on, if the study is waiting for its decision. */
+export function describeChoices({ state, cause, actions }: OfficeAccount): readonly string[] {
+  if (state !== 'blocked' && state !== 'paused' && cause.kind !== 'decision') return [];
+  const offered = actions.filter(({ kind }) => kind !== 'invite' || state === 'blocked');
+  return [offered.flatMap((action) => [commands[action.kind] ?? [], sayEffect(action, 'en')].flat()).join(' ')];
+}
+
 /** Reports the notable changes between successive views of a study, rather than every step. */
 export class StudyNews {
   #last: OfficeView | null = null;
   #reportedWait = '';
+  #reportedChoices = '';
   #reportedAtMs = 0;
 
   since(view: OfficeView, nowMs: number, terms?: StudyTerms): readonly string[] {
     const [before, now] = [this.#last, view].map((one) =>
       one?.counts?.find(({ training, state }) => training === 'held' && state !== 'open'),
     );
-    const decision =
-      now && terms && before === undefined
-        ? [
-            ...countLines(now, terms),
-            'To start training, run cloister office resume. To cancel the study, run cloister office end.',
-          ]
-        : [];
+    const choices = terms ? describeChoices(accountOf({ party: 'office', terms, view })) : [];
+    const decision = [
+      ...(now && terms && before === undefined ? countLines(now, terms) : []),
+      ...(choices.join() === this.#reportedChoices ? [] : choices),
+    ];
+    this.#reportedChoices = choices.join();
     const abandoned = this.#last?.record?.abandoned ? undefined : view.record?.abandoned;
     const news = [...(abandoned ? [sayAbandoned(abandoned, 'en')] : []), ...this.#newsOf(view, nowMs), ...decision];
     if (news.length > 0) this.#reportedAtMs = nowMs;
@@ -109,6 +133,7 @@ export class StudyNews {
       last === null ||
       (now !== undefined && before !== now) ||
       last.state !== view.state ||
+      last.earlyEnd?.cause !== view.earlyEnd?.cause ||
       JSON.stringify(last.shortage) !== JSON.stringify(view.shortage) ||
       (last.trouble === null) !== (view.trouble === null);
     const isLongWait = isLong(view, nowMs) && this.#reportedWait !== view.waitingSince;
@@ -135,10 +160,10 @@ export class StudyNews {
   }
 }
 
-export function describeView(view: OfficeView): readonly string[] {
-  const { sentence, hospitals, completed, refusals, policy } = view;
+export function describeView(view: OfficeView, account?: OfficeAccount): readonly string[] {
+  const { hospitals, completed, refusals, policy } = view;
   return [
-    sentence,
+    ...(account ? [describeState(view, account), ...describeChoices(account)] : [view.sentence]),
     'Hospitals',
     ...hospitals.map((one) => describeHospital(one, view)),
     ...padLines(view),
@@ -159,16 +184,18 @@ export function describeView(view: OfficeView): readonly string[] {
  * Describes a study after its results were fetched.
  * @param saved The folders that were just written.
  */
-export function describeStudy(view: OfficeView, saved: readonly string[]): readonly string[] {
-  const { completed, state } = view;
+export function describeStudy(view: OfficeView, account: OfficeAccount, saved: readonly string[]): readonly string[] {
+  const { completed } = view;
   const last = completed.at(-1);
-  if (last === undefined && state === 'finished') return [view.sentence];
+  if (last === undefined && account.ending !== null) return [describeState(view, account)];
   if (last === undefined) return [`No round is complete yet. ${view.sentence}`];
   return [
     ...completed.map((round) => describeRound(round).trim()),
     ...(saved.length === 0
       ? [last.hasAdapter ? 'All adapters have already been saved.' : 'The server keeps the model.']
       : []),
-    state === 'finished' ? `The study has ended. Its final model is from round ${last.round}.` : view.sentence,
+    account.ending?.cause === 'completed'
+      ? `The study has ended. Its final model is from round ${last.round}.`
+      : describeState(view, account),
   ];
 }

@@ -227,15 +227,17 @@ export {
 } from '../../src-enclave/common/i18n/sentence.ts';
 export {
   countAwaited,
-  isCalledOff,
   mainCount,
   pendingCount,
   resultsFirst,
   type CountView,
 } from '../../src-enclave/common/schemas/study/counts.ts';
+export type * from '../../src-enclave/common/schemas/study/account/account-types.ts';
+export * from '../../src-enclave/common/schemas/study/account/study-account.ts';
+export * from '../../src-enclave/common/i18n/account-messages.ts';
 export { limitParagraphs } from '../../src-enclave/common/schemas/study/schedule-sentences.ts';
 export { describeCount, sayCountStatus } from '../../src-enclave/common/i18n/count-messages.ts';
-export { neededFor, needsAllHospitals } from '../../src-enclave/common/schemas/study/contributors.ts';
+export { needsAllHospitals } from '../../src-enclave/common/schemas/study/contributors.ts';
 export { countsAlone } from '../../src-enclave/common/schemas/study/count-terms.ts';
 export { latenessPhrase, ownLatenessSentence } from '../../src-enclave/common/schemas/study/lateness.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/common/schemas/study/shortage.ts';

@@ -18,6 +18,7 @@ export type StatusTone =
   | 'offline'
   | 'finished'
   | 'learnedNothing'
+  | 'endedEarly'
   | 'serverSilent'
   | 'preparing'
   | 'idle';
@@ -29,7 +30,7 @@ type StatusLineProps = {
   readonly action?: ReactNode;
 };
 
-const icons: Readonly<Record<Exclude<StatusTone, 'broken' | 'learnedNothing'>, IconName>> = {
+const icons: Readonly<Record<Exclude<StatusTone, 'broken' | 'learnedNothing' | 'endedEarly'>, IconName>> = {
   onTime: 'run',
   slow: 'clock',
   quiet: 'clock',
@@ -48,7 +49,7 @@ export function StatusLine({ tone, firstLine, secondLine, action }: StatusLinePr
   return (
     <section className={classNames('card', 'status-line', tone)} aria-label={t('components.status.region')}>
       <span className="mark">
-        {tone === 'broken' || tone === 'learnedNothing' ? (
+        {tone === 'broken' || tone === 'learnedNothing' || tone === 'endedEarly' ? (
           <VerdictShape kind={tone === 'broken' ? 'failed' : 'caution'} size={20} isDecorative />
         ) : (
           <Icon name={icons[tone]} size={20} />

@@ -23,7 +23,7 @@ function expectEndsWithItsModel(coordinator: AnyCoordinator, sent: readonly stri
   expect(twoLeave(coordinator).filter((kind) => kind !== 'counted')).toEqual(sent);
   const previous = { round: 1, hospitals: 4, adapterHash: before };
   expect(coordinatorStateSchema.parse(coordinator.state)).toMatchObject({ round: 2, rounds: 1, previous });
-  expect(coordinator.status()).toMatch(/^Training ended early, because fewer than 3 hospitals remained/);
+  expect(coordinator.status()).toMatch(/^The study ended early, because h.* left and too few hospitals remained/);
   const stages = coordinator.state.record?.entries.filter(({ round }) => round === 1).map(({ stage }) => stage);
   expect(stages).toEqual(['linear']);
   expect(coordinator.steer({ kind: 'end' })).toMatchObject({ frames: [], events: [] });

@@ -265,7 +265,10 @@ describe('cloister leave and place', () => {
     expect(left).toMatchObject({ exitCode: 0 });
     expect(left.lines.at(-1)).toMatchObject({ kind: 'left' });
     const status = await here(['status', join(folder, 'hospital-left')]);
-    expect(status.lines[0]).toMatchObject({ isFinished: true, sentence: 'ash has left the study.' });
+    expect(status.lines[0]).toMatchObject({
+      isFinished: true,
+      sentence: expect.stringMatching(/^ash has left the study\. /),
+    });
     // Even the farewell is in the log of what left.
     const entries = await readEntries(dataFolders(join(folder, 'home')).ledger, { from: 1, limit: 1000 });
     const last = entries.findLast(({ event }) => event.kind === 'event')?.event;

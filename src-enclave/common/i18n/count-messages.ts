@@ -340,11 +340,13 @@ export function describeCount(
   if (described !== null) return { title, ...described };
   const atDeadline = needsAllHospitals(terms, topic) ? say.untilAll : say.until;
   const until = deadline !== null && atDeadline({ time: formatIn(language).dateTime(Date.parse(deadline)) });
-  const headline = state === 'too-few' ? say.tooFew : sayCountStatus(count, language);
+  const { left } = count;
+  const missing = left === undefined ? say.tooFew : say.departed({ names: left });
+  const isWithheld = state === 'too-few' && topic === 'results' && left === undefined;
   return {
     title,
-    headline,
+    headline: state === 'too-few' ? missing : sayCountStatus(count, language),
     table: null,
-    notes: given([until, state === 'too-few' && topic === 'results' && say.withheld({ rows: minShownCount })]),
+    notes: given([until, isWithheld && say.withheld({ rows: minShownCount })]),
   };
 }

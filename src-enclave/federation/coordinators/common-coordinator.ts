@@ -10,7 +10,10 @@ import { adapterHash } from '../shared/adapter-hash.ts';
 import type { CoordinatorOptions } from './coordinator-options.ts';
 import {
   hasModel,
+  isCancelled,
+  linearStateOf,
   remainingOf,
+  unsteered,
   type CompletedRound,
   type CoordinatorSnapshot,
   type CoordinatorState,
@@ -20,7 +23,7 @@ import {
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { announcementOf, Outbox, publicationOf } from './outbox.ts';
 import { withOutlier } from './outliers.ts';
-import { openedAt, shortageOf, steered, type SteeringOrder } from './office-orders.ts';
+import { openedAt, shortageOf, steered, type EndOrder, type SteeringOrder } from './office-orders.ts';
 import { copyOf } from '../shared/tensor-checks.ts';
 import type { StatusTerms } from './coordinator-status.ts';
 
@@ -62,12 +65,12 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   }
 
   /** Applies an order from the study office. @throws Failure option-invalid, in which case nothing has changed. */
-  steer(order: SteeringOrder): CoordinatorStep {
-    // A study that lost too many hospitals has ended by itself, but scripts for earlier releases still end it.
-    if (order.kind === 'end' && this.state.round > this.state.rounds) return this.outbox.take();
-    this.state = steered(this.state, order, this.clock.now());
-    if (order.kind === 'end') this.discardRound();
-    this.outbox.announceOrder(order, this.state, this.everyone());
+  steer(order: SteeringOrder | EndOrder): CoordinatorStep {
+    if (order.kind === 'end') this.#endByOrder(order);
+    else {
+      this.state = steered(this.state, order, this.clock.now());
+      this.outbox.announceOrder(order, this.state, this.everyone());
+    }
     return this.outbox.take();
   }
 
@@ -78,16 +81,38 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     return this.outbox.take();
   }
 
-  /**
-   * Ends training with the best model so far, so that the remaining hospitals evaluate it. It asks for no further sum. A paused study does
-   * not end, which lets the study office replace a hospital.
-   */
+  /** A paused study does not end, which lets the study office replace a hospital. */
   #endIfTooFewRemain(): void {
-    const { round, rounds, quorum, previous, steering } = this.state;
-    if (round > rounds || steering.isPaused || remainingOf(this.state).length >= quorum || !hasModel(this.state))
-      return;
+    const { round, rounds, quorum, steering, left } = this.state;
+    if (round <= rounds && !steering.isPaused && remainingOf(this.state).length < quorum && hasModel(this.state))
+      this.#endWithModel('departure', left);
+  }
+
+  #endByOrder(order: EndOrder): void {
+    const { round, rounds, steering, left } = this.state;
+    // A study that lost too many hospitals has ended by itself, but scripts for earlier releases still end it.
+    if (round > rounds || isCancelled(this.state)) return;
+    if (hasModel(this.state)) {
+      this.state = { ...this.state, steering: unsteered };
+      this.outbox.send(this.everyone(), { kind: 'notice', what: 'ended', until: null }, null);
+      return this.#endWithModel(order.left ? 'departure' : 'office', order.left ?? left);
+    }
     this.discardRound();
-    this.state = { ...this.state, rounds: previous?.round ?? round, receipts: [], isCutShort: true };
+    const earlyEnd = { cause: 'cancelled', left } as const;
+    this.state = { ...this.state, earlyEnd, receipts: [], steering: { ...steering, isPaused: true } };
+    this.outbox.reportIfTooFew(this.everyone(), this.state);
+  }
+
+  /** Ends training with the best model so far, so that the remaining hospitals evaluate it. It asks for no further sum. */
+  #endWithModel(cause: 'office' | 'departure', left: readonly string[]): void {
+    const { round, previous, record, stepping } = this.state;
+    const steps = record
+      ? (record.entries.find((entry) => entry.stage === 'steps' && entry.round === round)?.sums ?? 0)
+      : (stepping?.step ?? 1) - 1;
+    const keeps = linearStateOf(this.state)?.facts ? ('linear' as const) : ('steps' as const);
+    const earlyEnd = { cause, left: [...left], stoppedIn: { round, steps }, ...(previous === null && { keeps }) };
+    this.discardRound();
+    this.state = { ...this.state, rounds: previous?.round ?? round, receipts: [], earlyEnd };
     if (previous === null) this.publishFirstModel();
     else this.outbox.send(this.everyone(), { kind: 'finished', rounds: previous.round }, null);
   }

@@ -7,6 +7,7 @@ import type { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { stageRecordSchema } from '../../common/schemas/results/stage-record.ts';
+import { earlyEndSchema } from '../../common/schemas/study/standing.ts';
 import { closedSumSchema } from '../../security/secagg/sum-server.ts';
 import { shareSchema } from './batch-schedule.ts';
 import { timingSchema } from './response-times.ts';
@@ -201,7 +202,9 @@ export const coordinatorStateSchema = z.object({
   limitMs: z.number().positive().optional(),
   timings: z.array(timingSchema).optional(),
   hasValidationSums: z.literal(true).optional(),
-  /** Set if training ended early because too few hospitals remained. */
+  /** Present if the study ended early. A cancelled study stays paused in its open round, because it has no result. */
+  earlyEnd: earlyEndSchema.optional(),
+  /** Earlier releases stored this instead of `earlyEnd`, if too few hospitals remained. */
   isCutShort: z.literal(true).optional(),
   /** The current round, counted from 1. It is `rounds` + 1 once the study has finished. */
   round: z.int().positive(),
@@ -243,6 +246,11 @@ export function remainingOf({
 }: Pick<CoordinatorState, 'participants' | 'left'>): readonly string[] {
   return participants.filter((participant) => !left.includes(participant));
 }
+
+export const earlyEndOf = ({ earlyEnd, isCutShort, left }: CoordinatorState): CoordinatorState['earlyEnd'] =>
+  earlyEnd ?? (isCutShort && { cause: 'departure', left });
+
+export const isCancelled = ({ earlyEnd }: CoordinatorState): boolean => earlyEnd?.cause === 'cancelled';
 
 /** True if training has produced a model that the study could end with. */
 export function hasModel(state: CoordinatorState): boolean {

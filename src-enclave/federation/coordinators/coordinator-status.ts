@@ -5,9 +5,10 @@ import { ownLatenessSentence } from '../../common/schemas/study/lateness.ts';
 import { leftSentence, shortageSentences, type Shortage } from '../../common/schemas/study/shortage.ts';
 import type { WaitNote } from '../../common/schemas/study/study.ts';
 import type { SumQuestion } from '../../common/wire/secure-sum.ts';
+import { causeSentence } from '../../common/schemas/study/standing.ts';
 import { sentences } from '../../common/i18n/message.ts';
 import { renderOnServer } from '../../common/i18n/server-messages.ts';
-import { hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
+import { earlyEndOf, hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
 import { membersOf, tuningRounds } from './adaptive-schedule.ts';
 import { hospitalNameIn, withHospitalNames, type NamingTerms } from '../../common/i18n/hospital-names.ts';
@@ -15,12 +16,8 @@ import { hospitalNameIn, withHospitalNames, type NamingTerms } from '../../commo
 const maxNamesListed = 5;
 
 /** Returns the first clause of a sentence, without final punctuation. */
-export const allRoundsAreComplete = (rounds: number, planned = rounds): string =>
-  rounds < planned
-    ? `The study ended early, after round ${rounds} of ${planned}`
-    : rounds === 1
-      ? 'The only round is complete'
-      : `All ${rounds} rounds are complete`;
+export const allRoundsAreComplete = (rounds: number): string =>
+  rounds === 1 ? 'The only round is complete' : `All ${rounds} rounds are complete`;
 
 export const describeShortage = (shortage: Shortage): string =>
   `${renderOnServer(sentences(...shortageSentences(shortage)))}.`;
@@ -51,8 +48,8 @@ function describe(
   open: (words: StatusParts) => string,
 ): string {
   const { round, rounds, quorum, waitingSinceMs } = state;
-  if (state.isCutShort)
-    return `Training ended early, because fewer than ${quorum} hospitals remained. The result is the model from round ${rounds}.`;
+  const earlyEnd = earlyEndOf(state);
+  if (earlyEnd !== undefined) return `${renderOnServer(causeSentence(withHospitalNames(terms, earlyEnd)))}.`;
   if (round > rounds) return `${allRoundsAreComplete(rounds)}; training has finished.`;
   const remaining = remainingOf(state).length;
   if (remaining < quorum && hasModel(state))
@@ -209,14 +206,13 @@ export function describeLinearSums(
 }
 
 /** Returns the end of a sentence that tells a waiting hospital whom the study is waiting for, and until when. */
-export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote, terms?: SumTerms): string {
+export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote, needsAll: boolean): string {
   const names = others === 0 ? listOf(hospitals) : `${hospitals.join(', ')} and ${others} more`;
-  const then =
-    terms && needsAllHospitals(terms)
-      ? waitsForAll
-      : deadlineMs === null
-        ? 'there is no deadline'
-        : `from ${isoTime(deadlineMs)} the study will continue without the missing hospitals if enough others are present`;
+  const then = needsAll
+    ? waitsForAll
+    : deadlineMs === null
+      ? 'there is no deadline'
+      : `from ${isoTime(deadlineMs)} the study will continue without the missing hospitals if enough others are present`;
   return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;
 }
 
@@ -228,7 +224,7 @@ export function describeWaitNote(note: WaitNote, terms?: SumTerms): string | nul
   const said = [
     ...own,
     ...(left.length > 0 ? [`${renderOnServer(leftSentence(left))}.`] : []),
-    ...(hospitals.length > 0 ? [`Waiting ${describeWait(note, terms)}`] : []),
+    ...(hospitals.length > 0 ? [`Waiting ${describeWait(note, terms !== undefined && needsAllHospitals(terms))}`] : []),
   ];
   return said.join(' ') || null;
 }

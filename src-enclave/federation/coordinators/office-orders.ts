@@ -7,12 +7,15 @@ import { namedFor } from '../../common/schemas/study/count-terms.ts';
 import type { OfficeOrder } from '../../common/schemas/study/office.ts';
 import type { Shortage } from '../../common/schemas/study/shortage.ts';
 import type { FederationMessage } from '../../common/wire/federation-messages.ts';
-import { remainingOf, type CoordinatorState, type Steering, unsteered } from './coordinator-snapshot.ts';
+import { isCancelled, remainingOf, type CoordinatorState, type Steering } from './coordinator-snapshot.ts';
 import { membersOf } from './adaptive-schedule.ts';
 import { withTiming } from './response-times.ts';
 
+/** `left` is given if the server of a split study ends it because these hospitals have left. Its coordinator does not know them. */
+export type EndOrder = { readonly kind: 'end'; readonly left?: readonly string[] };
+
 export type SteeringOrder =
-  | { readonly kind: 'pause' | 'resume' | 'end' }
+  | { readonly kind: 'pause' | 'resume' }
   | { readonly kind: 'without' | 'free' | 'add'; readonly hospital: string }
   | { readonly kind: 'wait'; readonly untilMs: number };
 
@@ -100,7 +103,8 @@ export function steered<State extends CoordinatorState>(state: State, order: Ste
     ...state,
     steering: { ...steering, ...change },
   });
-  if (round > rounds && order.kind !== 'free') throw refused('The study has ended and can no longer be changed.');
+  if ((round > rounds || isCancelled(state)) && order.kind !== 'free')
+    throw refused('The study has ended and can no longer be changed.');
   switch (order.kind) {
     case 'pause':
       return withSteering({ isPaused: true });
@@ -115,15 +119,11 @@ export function steered<State extends CoordinatorState>(state: State, order: Ste
       return { ...state, left: left.filter((id) => id !== order.hospital) };
     case 'add':
       return { ...state, participants: [...new Set([...participants, order.hospital])].toSorted() };
-    case 'end':
-      if (state.previous === null)
-        throw refused('No round is complete yet, so ending the study would give no result. Stop the server instead.');
-      return { ...state, rounds: round - 1, receipts: [], steering: unsteered };
   }
 }
 
 /** Returns the messages that notify the hospitals of an order that was carried out. */
-export function noticesOf(order: SteeringOrder, { rounds }: CoordinatorState): readonly FederationMessage[] {
+export function noticesOf(order: SteeringOrder): readonly FederationMessage[] {
   switch (order.kind) {
     case 'pause':
       return [{ kind: 'notice', what: 'paused', until: null }];
@@ -131,11 +131,6 @@ export function noticesOf(order: SteeringOrder, { rounds }: CoordinatorState): r
       return [{ kind: 'notice', what: 'resumed', until: null }];
     case 'wait':
       return [{ kind: 'notice', what: 'deadline', until: new Date(order.untilMs).toISOString() }];
-    case 'end':
-      return [
-        { kind: 'notice', what: 'ended', until: null },
-        { kind: 'finished', rounds },
-      ];
     case 'without':
     case 'free':
     case 'add':

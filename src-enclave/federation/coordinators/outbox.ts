@@ -10,6 +10,7 @@ import {
 import { refusalReason } from '../../common/i18n/server-messages.ts';
 import {
   hasModel,
+  isCancelled,
   remainingOf,
   type CompletedRound,
   type CoordinatorState,
@@ -54,7 +55,7 @@ export class Outbox {
   /** Notifies the participants of an order from the study office. `state` is the state after the order. */
   announceOrder(order: SteeringOrder, state: CoordinatorState, everyone: readonly string[]): void {
     this.#participants = state.participants;
-    for (const notice of noticesOf(order, state)) this.send(everyone, notice, null);
+    for (const notice of noticesOf(order)) this.send(everyone, notice, null);
   }
 
   arrived(participant: string, frame: Uint8Array): void {
@@ -74,11 +75,11 @@ export class Outbox {
     }
   }
 
-  /** Returns true, and notifies the recipients, if so many participants have left that the study stops without a model. */
+  /** Returns true, and notifies the recipients, if the study stops without a model, because it was cancelled or too many have left. */
   reportIfTooFew(recipients: readonly string[], state: CoordinatorState): boolean {
     const { round, rounds, quorum } = state;
     const remaining = remainingOf(state).length;
-    if (round > rounds || remaining >= quorum || hasModel(state)) return false;
+    if (!isCancelled(state) && (round > rounds || remaining >= quorum || hasModel(state))) return false;
     this.send(recipients, { kind: 'too-few', round, remaining, quorum }, null);
     return true;
   }

@@ -23,7 +23,7 @@ export const keptSumSchema = z.object({
   /** The hospitals that contribute no counts. */
   abstained: names,
   /** The result, or null while the sum is still open. Its list of hospitals is empty if there were too few. */
-  outcome: countViewSchema.pick({ hospitals: true, feasibility: true, pooled: true }).nullable(),
+  outcome: countViewSchema.pick({ hospitals: true, left: true, feasibility: true, pooled: true }).nullable(),
   /** The hospitals that allowed per-hospital results when the first sum began. Every request carries this list, and it never changes. */
   named: names.optional(),
   /** The hospitals that have been asked for their individual counts and have not yet sent them. */
@@ -46,8 +46,8 @@ type CountSumOptions = {
   readonly keep: (kept: KeptSum) => void;
   /** Returns the hospitals that could still offer counts and should be waited for. */
   readonly expected: () => readonly string[];
-  /** Returns false if so many hospitals have left that there can be no sum. */
-  readonly isPossible: () => boolean;
+  /** Returns the hospitals that have left, if so few remain that there can be no sum. Otherwise it returns none. */
+  readonly missed: () => string[];
   readonly send: (hospital: string, message: CountMessage) => void;
 };
 
@@ -190,8 +190,9 @@ export class CountSum {
   }
 
   #begin(): void {
-    const { terms, topic, kept, isPossible } = this.#options;
-    if (!isPossible()) return this.close(null);
+    const { terms, topic, kept, missed } = this.#options;
+    const left = missed();
+    if (left.length > 0) return this.change({ outcome: { hospitals: [], left } });
     if (this.#awaited().some((hospital) => !countsAlone(terms, topic, hospital))) return;
     if (!this.hasEnough) return this.close(null);
     const attempt = kept().attempt + 1;

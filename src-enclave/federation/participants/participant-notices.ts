@@ -57,7 +57,7 @@ export function describeNotice({ what, until }: MessageOf<'notice'>): string {
     case 'deadline':
       return `The study office has changed the deadline: the current round now waits until ${until ?? 'all hospitals have contributed'}.`;
     case 'ended':
-      return 'The study office has ended the study. The result is the adapter from the last completed round.';
+      return 'The study office has ended the study. The result is the best model so far.';
     default:
       return assertNever(what);
   }

@@ -100,7 +100,8 @@ export type ParticipantEvent<TrainingEvent> =
       readonly adapter: NamedTensors | null;
       readonly adapterHash: string;
     }
-  | { readonly kind: 'notice'; readonly message: string }
+  /** `order` is present if the notice is about an order of the study office. */
+  | { readonly kind: 'notice'; readonly message: string; readonly order?: Of<'notice'>['what'] }
   /** The hospital has nothing to do until the coordinator's next message. */
   | { readonly kind: 'waiting'; readonly message: string };
 
@@ -213,7 +214,7 @@ export class Participant<TrainingEvent> {
         case 'farewell':
           return this.#result();
         case 'notice':
-          yield { kind: 'notice', message: describeNotice(message) };
+          yield { kind: 'notice', message: describeNotice(message), order: message.what };
           break;
         case 'too-few':
           throw tooFewRemain(message);

@@ -104,6 +104,11 @@ export class Admission {
     return this.#devices.has(hospital);
   }
 
+  /** Returns when the hospital's place was reset, unless it has joined again since. */
+  resetAt(hospital: string): string | undefined {
+    return this.isTaken(hospital) ? undefined : this.#closed.get(hospital);
+  }
+
   /** Removes the device that is enrolled for a hospital, and voids the hospital's earlier invitations. */
   free(hospital: string): void {
     this.#options.database.freePlace(hospital, new Date(this.#options.clock.now()));

@@ -9,6 +9,9 @@ import {
   type Messages,
   type TransferOptions,
 } from '../../security/channel/transfers.ts';
+import { accountOf, can } from '../../common/schemas/study/account/study-account.ts';
+import { pendingCount } from '../../common/schemas/study/counts.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import {
   officeQuestionSchema,
   type OfficeAnswer,
@@ -51,6 +54,19 @@ export async function serveOffice(
   } finally {
     transport.close();
   }
+}
+
+/** @throws Failure option-invalid for an order that would be confirmed, but could not have its effect. */
+export function expectOffered(order: OfficeOrder, terms: StudyTerms, view: OfficeView): void {
+  const account = accountOf({ party: 'office', terms, view });
+  const isHeld = pendingCount(view.counts)?.training === 'held';
+  if (order.kind === 'wait' && account.ending === null && !isHeld && !can(account, 'deadline'))
+    throw new Failure(
+      'option-invalid',
+      'The study needs every hospital that is taking part, so a deadline has no effect. Wait for them, or end the study.',
+    );
+  if (order.kind === 'resume' && isHeld && account.state === 'blocked')
+    throw new Failure('option-invalid', `${view.sentence} Training was not started.`);
 }
 
 const refused = (reason: string, code: FailureCode = 'option-invalid'): [OfficeAnswer, null] => [

@@ -1,8 +1,14 @@
 // Builds the study office's view of a study: hospitals, rounds, refusals, and the hospitals that the open round is waiting for.
 
 import type { AnyCoordinator } from '../coordinators/open-coordinator.ts';
+import { earlyEndOf, hasModel, isCancelled } from '../coordinators/coordinator-snapshot.ts';
 import { deadlineOf, shortageOf } from '../coordinators/office-orders.ts';
+import { describeShortage } from '../coordinators/coordinator-status.ts';
 import { lateIn } from '../coordinators/response-times.ts';
+import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
+import { renderOnServer } from '../../common/i18n/server-messages.ts';
+import { accountOf } from '../../common/schemas/study/account/study-account.ts';
+import { endingSentence } from '../../common/schemas/study/standing.ts';
 import type { OfficeHospital, OfficeView } from '../../common/schemas/study/office.ts';
 import type { PadShortage } from '../../common/schemas/study/pad-use.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
@@ -21,7 +27,12 @@ type OfficeViewParts = {
   readonly trouble: SavingTrouble | null;
   readonly policy: OfficeView['policy'];
   /** All hospitals of the study, in order. `isTaken` is true if a device is enrolled for the hospital. */
-  readonly places: readonly { readonly hospital: string; readonly isTaken: boolean; readonly hasLeft: boolean }[];
+  readonly places: readonly {
+    readonly hospital: string;
+    readonly isTaken: boolean;
+    readonly hasLeft: boolean;
+    readonly resetAt: string | undefined;
+  }[];
   readonly awaited: readonly string[];
   readonly padShortages: ReadonlyMap<string, PadShortage>;
 };
@@ -32,7 +43,8 @@ export function officeView(parts: OfficeViewParts): OfficeView {
   const { terms, sentence, coordinator, history, presence, trouble, policy, places, awaited } = parts;
   const { state } = coordinator;
   const { round, rounds, steering, isStarted, waitingSinceMs } = state;
-  const isFinished = round > rounds;
+  const isFinished = round > rounds || isCancelled(state);
+  const earlyEnd = earlyEndOf(state);
   const shortage = shortageOf(state);
   const deadlineMs = isFinished || shortage ? null : deadlineOf(state);
   const completed = [...history.rounds()];
@@ -56,6 +68,8 @@ export function officeView(parts: OfficeViewParts): OfficeView {
     deadline: deadlineMs === null ? null : timeOf(deadlineMs),
     minimum: terms.minimumHospitals,
     ...(shortage && { shortage }),
+    ...(earlyEnd && { earlyEnd }),
+    hasModel: hasModel(state),
     policy,
     trouble: trouble && { code: trouble.code, since: timeOf(trouble.sinceMs) },
     hospitals: places.map((place) => {
@@ -68,6 +82,7 @@ export function officeView(parts: OfficeViewParts): OfficeView {
         isAwaited: waited.has(place.hospital),
         ...(late && { late: { missed: late.missed, state: late.state } }),
         ...(pad && { pad }),
+        ...(place.resetAt !== undefined && { resetAt: place.resetAt }),
         lastHeard: heard === undefined ? null : timeOf(heard.atMs),
         progress: heard?.progress ?? null,
       };
@@ -78,4 +93,13 @@ export function officeView(parts: OfficeViewParts): OfficeView {
     ...(fineTuning && { fineTuning, keptRound: keptRoundIn(coordinator.adapter) }),
     refusals: [...history.refusals()],
   };
+}
+
+/** Words the office's account of a study that has ended early or has too few hospitals. Returns null if its progress says all. */
+export function describeOutcome(terms: StudyTerms, view: OfficeView): string | null {
+  const { cause, ending } = accountOf({ party: 'office', terms, view });
+  if (cause.kind === 'too-few') return describeShortage(withHospitalNames(terms, cause.shortage));
+  if (ending === null || ending.cause === 'completed') return null;
+  const ended = `${renderOnServer(endingSentence(withHospitalNames(terms, ending)))}.`;
+  return cause.kind === 'ended' ? ended : `${ended} ${view.sentence}`;
 }

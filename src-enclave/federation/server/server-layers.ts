@@ -8,6 +8,7 @@ import { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import { memoryTransport } from '../../security/channel/transport.ts';
+import { isCancelled } from '../coordinators/coordinator-snapshot.ts';
 import type { FedAvgCoordinator } from '../coordinators/fedavg-coordinator.ts';
 import { Participant, type TrainingResult } from '../participants/participant.ts';
 import { shapesOf } from '../shared/tensor-checks.ts';
@@ -66,8 +67,8 @@ type ServerLayersOptions = {
   readonly rounds: () => Pick<FedAvgCoordinator, 'state' | 'adapter'>;
   /** Delivers a frame to the coordinator of the rounds. */
   readonly deliver: (frame: Uint8Array) => void;
-  /** Ends the study with its last completed round. */
-  readonly endRounds: () => void;
+  /** Ends the study with its last completed round, because these hospitals have left. */
+  readonly endRounds: (left: readonly string[]) => void;
   readonly withdrawn: readonly string[];
   /** Durably records that a hospital has withdrawn its hidden states, or is sending them again. */
   readonly onWithdrawal: (hospital: string, hasWithdrawn: boolean) => void;
@@ -165,9 +166,10 @@ export class ServerLayers {
         this.#withdrawn.add(hospital);
         if (this.#taken?.has(hospital)) this.#stopTraining();
         await cache.remove(hospital);
-        send(hospital, encodeSplitMessage({ kind: 'withdrawn' }));
         this.#notifyIfTooFew();
-        return this.recheck();
+        // The confirmation comes last, so that the hospital learns whether its departure has ended the study.
+        this.recheck();
+        return send(hospital, encodeSplitMessage({ kind: 'withdrawn' }));
       case 'predict':
       case 'write':
       case 'go-on':
@@ -226,8 +228,8 @@ export class ServerLayers {
   /** Returns the model that the server keeps. If the hospital cannot query one, it is sent the reason and null is returned. */
   #keptModel(hospital: string): ReturnType<ServerLayersWork['model']> | null {
     const { split, rounds, send, work } = this.#options;
-    if (split.keepsModel === true && this.#isFinished && !this.#withdrawn.has(hospital))
-      return (this.#model ??= work.model(rounds().adapter));
+    const hasModel = split.keepsModel === true && this.#isFinished && !isCancelled(rounds().state);
+    if (hasModel && !this.#withdrawn.has(hospital)) return (this.#model ??= work.model(rounds().adapter));
     const reason = this.#withdrawn.has(hospital)
       ? 'This hospital has left the study. Join again to query the study’s model.'
       : 'The server has no model to query. Either training is still in progress, or this study sends its adapter to the hospitals.';
@@ -253,12 +255,14 @@ export class ServerLayers {
     const { terms, rounds, endRounds, send, onFault } = this.#options;
     const { round, rounds: last, previous, steering } = rounds().state;
     const isShort = this.#partners().length < terms.minimumHospitals && previous !== null && !steering.isPaused;
-    if (this.#isFinished || (round <= last && !isShort)) return this.#trainWhenReady();
-    if (round <= last) endRounds();
+    const isOver = round > last || isCancelled(rounds().state);
+    if (this.#isFinished || (!isOver && !isShort)) return this.#trainWhenReady();
+    if (!isOver) endRounds([...this.#withdrawn].toSorted());
     const result = this.lastResult();
     this.#stopTraining();
     this.finish().catch(onFault);
-    if (result !== null) for (const hospital of this.#partners()) send(hospital, result);
+    if (result === null) return this.#notifyFailure('The study office has cancelled the study.');
+    for (const hospital of this.#partners()) send(hospital, result);
   }
 
   #partners(): readonly string[] {

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { Clock } from '../../common/base/clock.ts';
 import { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { isCancelled } from '../coordinators/coordinator-snapshot.ts';
 import { CountSum, keptSumSchema, unopened } from '../counts/count-sum.ts';
 import { sumTensor, fixedPointOf } from '../shared/sum-tensor.ts';
 import { minContributors } from '../../common/schemas/study/contributors.ts';
@@ -79,7 +80,7 @@ export class StudyCounts {
         kept: () => this.#kept.sums[topic] ?? unopened,
         keep: (kept) => this.#keep({ sums: { ...this.#kept.sums, [topic]: kept } }),
         expected: () => this.#expected(topic),
-        isPossible: () => topic !== 'results' || this.#remaining >= minContributors(terms, topic),
+        missed: () => (topic === 'results' ? this.#missedInResults() : []),
         send: (hospital, message) => this.#send(hospital, message),
       });
     this.#sums = new Map(countTopics.filter(isOfStudy).map((topic) => [topic, sumOf(topic)]));
@@ -92,7 +93,7 @@ export class StudyCounts {
 
   /** True if the group may still be asked for a secure sum, in training or of counts. */
   hasSumsAhead({ name, fewest }: KeyGroup): boolean {
-    if (this.#kept.training === 'called-off') return false;
+    if (this.#training === 'called-off') return false;
     if (name === 'training') return this.#model === null || this.#sums.get('results')?.isOpen === true;
     return this.#sums.get(name)?.isOpen === true && this.#expected(name).length >= fewest;
   }
@@ -120,16 +121,17 @@ export class StudyCounts {
   applyOrder(order: OfficeOrder): boolean {
     if (order.kind === 'free' && this.validates(order.hospital)) this.#options.database.withdraw(order.hospital, false);
     if (this.#sums.size === 0 || order.kind === 'policy' || order.kind === 'free') return false;
-    const isTraining = this.#kept.training === 'begun' && this.#model === null;
+    const isTraining = this.#training === 'begun' && this.#model === null;
     const open = [...this.#sums].flatMap(([topic, sum]) => (this.#viewOf(topic, sum).state === 'open' ? sum : []));
     if (order.kind === 'without') {
       this.#keep({ excused: [...this.#kept.excused, order.hospital] });
       for (const sum of open) sum.leaveOut(order.hospital);
     } else if (isTraining) return false;
     else if (order.kind === 'wait' && open.length > 0) this.#waitUntil(open, Date.parse(order.until));
-    else if (this.#kept.training === 'held' && (order.kind === 'resume' || order.kind === 'end')) {
+    else if (this.#training === 'held' && (order.kind === 'resume' || order.kind === 'end')) {
       for (const sum of open) sum.close(null);
-      this.#keep({ training: order.kind === 'end' ? 'called-off' : 'begun' });
+      if (order.kind === 'end') return false;
+      this.#keep({ training: 'begun' });
     } else
       throw new Failure('option-invalid', 'The study is not training at the moment, so this command does not apply.');
     this.#tick();
@@ -152,15 +154,21 @@ export class StudyCounts {
     return count === undefined ? null : renderOnServer(countStatus(withHospitalNames(this.#options.terms, count)));
   }
 
-  /** Adds the counts to the office's view of the rounds. */
-  within(view: OfficeView): OfficeView {
+  /**
+   * Adds the counts to the office's view of the rounds.
+   * @param keysAwaited The hospitals that the key exchange is waiting for. The others cannot send counts until then, and are not to blame.
+   */
+  within(view: OfficeView, keysAwaited: readonly string[] | null): OfficeView {
     if (this.#sums.size === 0) return view;
-    const counts = [...this.views()];
+    const counts = this.views().map((count) => {
+      const missing = count.awaited.filter((hospital) => keysAwaited?.includes(hospital));
+      return missing.length === 0 ? count : { ...count, awaited: missing };
+    });
     const awaited = new Set(counts.flatMap((count) => count.awaited));
-    const isTraining = this.#kept.training === 'begun' && this.#model === null;
+    const isTraining = this.#training === 'begun' && this.#model === null;
     return {
       ...view,
-      ...(!isTraining && this.#kept.training !== 'held' && { state: 'finished' }),
+      ...(!isTraining && this.#training !== 'held' && { state: 'finished' }),
       hospitals: view.hospitals.map((one) => ({
         ...one,
         isAwaited: isTraining ? one.isAwaited : awaited.has(one.hospital),
@@ -214,8 +222,16 @@ export class StudyCounts {
     return isThere ? { round: rounds.state.rounds, adapter: rounds.coordinator.adapter } : null;
   }
 
-  get #remaining(): number {
-    return this.#options.places().filter(({ hospital, hasLeft }) => !hasLeft && !this.validates(hospital)).length;
+  /** Earlier releases stored a cancellation here, and now the coordinator does. */
+  get #training(): Kept['training'] {
+    return isCancelled(this.#options.rounds.state) ? 'called-off' : this.#kept.training;
+  }
+
+  #missedInResults(): string[] {
+    const { terms, places } = this.#options;
+    const trainers = places().filter(({ hospital }) => !this.validates(hospital));
+    const left = trainers.flatMap(({ hospital, hasLeft }) => (hasLeft ? hospital : []));
+    return trainers.length - left.length < minContributors(terms, 'results') ? left : [];
   }
 
   #isDue(topic: CountTopic): boolean {
@@ -231,7 +247,7 @@ export class StudyCounts {
   }
 
   #viewOf(topic: CountTopic, sum: CountSum): CountView {
-    const { training } = this.#kept;
+    const training = this.#training;
     const model = this.#model;
     const positive = model ? positiveLabelOf(this.#options.terms.recipe.labels, model.adapter) : undefined;
     const view = {

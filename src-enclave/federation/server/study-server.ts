@@ -19,7 +19,7 @@ import {
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
 import { rowsOf } from '../coordinators/adaptive-schedule.ts';
-import { reportedRows } from '../coordinators/coordinator-snapshot.ts';
+import { isCancelled, reportedRows } from '../coordinators/coordinator-snapshot.ts';
 import type { CoordinatorStep, OutgoingFrame } from '../coordinators/coordinator-step.ts';
 import { expectAllowedByTerms } from '../coordinators/office-orders.ts';
 import type { OfficeOrder, OfficeView } from '../../common/schemas/study/office.ts';
@@ -34,12 +34,13 @@ import { HiddenStates } from './hidden-states.ts';
 import { ServerPads } from './server-pads.ts';
 import { KeyRelay } from './key-relay.ts';
 import { DurableRounds } from './durable-rounds.ts';
-import { serveOffice } from './office-requests.ts';
-import { officeView } from './office-view.ts';
+import { expectOffered, serveOffice } from './office-requests.ts';
+import { describeOutcome, officeView } from './office-view.ts';
 import { participationNotes } from './participation.ts';
 import { Presence } from './presence.ts';
 import { Saving } from './saving.ts';
 import { logged } from './server-log.ts';
+import { StandingNotes } from './standing-notes.ts';
 import { StudyDatabase, studyDatabaseFile } from './study-database.ts';
 import { StudyPolicy } from './study-policy.ts';
 import { StudyCounts } from './study-counts.ts';
@@ -59,6 +60,7 @@ export class StudyServer {
   readonly #policy: StudyPolicy;
   readonly #presence: Presence;
   readonly #tellParticipation: ReturnType<typeof participationNotes>;
+  readonly #standing: StandingNotes;
   readonly #saving: Saving;
   readonly #rounds: DurableRounds;
   readonly #counts: StudyCounts;
@@ -101,6 +103,12 @@ export class StudyServer {
     const [places, send] = [() => this.#places(), this.#sendTo.bind(this)];
     this.#counts = new StudyCounts({ terms, clock, database, places, send, rounds: this.#rounds });
     this.#keys = new KeyRelay({ terms, database, send, rounds: this.#rounds, counts: this.#counts });
+    this.#standing = new StandingNotes({
+      terms,
+      presence: this.#presence,
+      rounds: this.#rounds,
+      trainers: () => places().filter(({ hospital }) => !this.#counts.validates(hospital)),
+    });
     this.#serverLayers = this.#openServerLayers();
     if (this.isFinished) this.#endServerLayers();
     this.#rounds.armDeadline();
@@ -125,8 +133,9 @@ export class StudyServer {
     }
   }
 
+  /** True if training has ended, or the study was cancelled. */
   get isFinished(): boolean {
-    return this.#rounds.isFinished;
+    return this.#rounds.isFinished || isCancelled(this.#rounds.state);
   }
 
   /** The current problem with saving the state, or null if there is none. */
@@ -139,6 +148,10 @@ export class StudyServer {
 
   /** Describes the study's current state in one sentence. */
   status(): string {
+    return this.view().sentence;
+  }
+
+  #describeProgress(): string {
     if (this.trouble !== null) return this.trouble.sentence;
     const { round, rounds } = this.#rounds.state;
     const ofPart = this.#keys.status() ?? this.#counts.status() ?? this.#serverLayers?.status(round, rounds);
@@ -185,7 +198,7 @@ export class StudyServer {
     const view = officeView({
       padShortages,
       terms: this.#options.terms,
-      sentence: this.status(),
+      sentence: this.#describeProgress(),
       coordinator: this.#rounds.coordinator,
       history: this.#database.history,
       presence: this.#presence,
@@ -194,7 +207,8 @@ export class StudyServer {
       places: this.#places(),
       awaited: this.#awaited(),
     });
-    return this.#counts.within(view);
+    const whole = this.#counts.within(view, this.#keys.awaited());
+    return { ...whole, sentence: describeOutcome(this.#options.terms, whole) ?? whole.sentence };
   }
 
   /**
@@ -283,6 +297,7 @@ export class StudyServer {
     return this.#database.hospitals().map(({ hospital, hasWithdrawn }) => ({
       hospital,
       isTaken: this.#admission.isTaken(hospital),
+      resetAt: this.#admission.resetAt(hospital),
       hasLeft: hasWithdrawn || left.includes(hospital),
     }));
   }
@@ -307,11 +322,14 @@ export class StudyServer {
         clock,
         charge: queryBudget(this.#database.history, terms.queriesPerDay),
         withdrawn: this.#database.hospitals().flatMap(({ hospital, hasWithdrawn }) => (hasWithdrawn ? [hospital] : [])),
-        onWithdrawal: (hospital, hasWithdrawn) => this.#database.withdraw(hospital, hasWithdrawn),
+        onWithdrawal: (hospital, hasWithdrawn) => {
+          this.#database.withdraw(hospital, hasWithdrawn);
+          this.#standing.tell();
+        },
         send: (hospital, frame) => this.#sendTo(hospital, frame),
         rounds: () => this.#rounds.coordinator,
         deliver: (frame) => this.#rounds.receive(serverLayersId, frame),
-        endRounds: () => this.#rounds.take((coordinator) => coordinator.steer({ kind: 'end' })),
+        endRounds: (left) => this.#rounds.take((coordinator) => coordinator.steer({ kind: 'end', left })),
         onFault: (error) => log('training-failed', { code: error instanceof Failure ? error.code : 'internal' }),
       },
       this.isFinished,
@@ -333,6 +351,7 @@ export class StudyServer {
     if ('hospital' in order && !this.#places().some(({ hospital }) => hospital === order.hospital))
       throw new Failure('option-invalid', `${order.hospital} is not a hospital in this study.`);
     expectAllowedByTerms(order, this.#options.terms, this.#rounds.isFinished);
+    expectOffered(order, this.#options.terms, this.view());
     if (order.kind === 'policy') this.#policy.renew(order.renewal);
     else if (!this.#counts.applyOrder(order)) {
       const steering = order.kind === 'wait' ? { kind: order.kind, untilMs: Date.parse(order.until) } : order;
@@ -345,6 +364,7 @@ export class StudyServer {
     this.#options.log('office-order', { order: order.kind, hospital: 'hospital' in order ? order.hospital : null });
     this.#rounds.take((coordinator) => coordinator.tick());
     this.#serverLayers?.recheck();
+    this.#standing.tell();
   }
 
   async #serveHospital(
@@ -363,6 +383,7 @@ export class StudyServer {
     for (const part of [this.#counts, this.#keys]) part.forget(hospital);
     this.#presence.enter(hospital, { transport, suite });
     this.#tellParticipation(this.#rounds.state, [hospital]);
+    this.#standing.tell([hospital]);
     log('hospital-connected', { hospital });
     try {
       for (;;) await this.#takeNext(hospital, transport);
@@ -392,7 +413,11 @@ export class StudyServer {
   #dispatch({ frames, events }: CoordinatorStep): void {
     if (events.some(({ kind }) => kind === 'participant-left' || kind === 'round-completed')) this.announceWaiting();
     if (events.some(({ kind }) => kind === 'round-completed')) this.#tellParticipation(this.#rounds.state);
-    for (const frame of frames) this.#send(frame);
+    this.#standing.tellIfChanged();
+    const leavers = events.flatMap((event) => (event.kind === 'participant-left' ? event.participant : []));
+    for (const frame of frames)
+      if (leavers.includes(frame.to)) queueMicrotask(() => this.#confirmDeparture(frame));
+      else this.#send(frame);
     this.#keys.recheck();
     for (const event of events) {
       const line = logged(event);
@@ -406,6 +431,13 @@ export class StudyServer {
       }
       if (event.kind === 'round-completed') this.#sendResult();
     }
+  }
+
+  /** Runs after the tick that follows a departure, so that the hospital learns whether the study has ended, and with which model. */
+  #confirmDeparture(frame: OutgoingFrame): void {
+    if (this.#isClosed) return;
+    this.#standing.tell([frame.to]);
+    this.#send(frame);
   }
 
   #send({ to, frame, isLater }: OutgoingFrame): void {

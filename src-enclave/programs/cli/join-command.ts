@@ -5,7 +5,7 @@ import { Failure } from '../../common/base/failure.ts';
 import { expectServerAllowed } from '../../security/channel/attestation-rule.ts';
 import type { CheckedInvitation } from '../../security/channel/invitation.ts';
 import { jobOfAgreement } from '../../workflows/runs/study-job.ts';
-import { allRoundsAreComplete, describeWaitNote } from '../../federation/coordinators/coordinator-status.ts';
+import { describeWaitNote } from '../../federation/coordinators/coordinator-status.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
 import { padWantedCode } from '../../common/schemas/study/pad-use.ts';
@@ -19,6 +19,7 @@ import { hospitalNameIn, withHospitalNames } from '../../common/i18n/hospital-na
 import { StudyPermit } from '../../workflows/runs/study-permit.ts';
 import type { Invocation } from './invocation.ts';
 import { compareWithLocalOnly, describeCompared } from './local-only-command.ts';
+import { AccountLines } from './describe-account.ts';
 import { costBeforeApproval, printHospitalCost } from './describe-cost.ts';
 import { describeMetrics } from './describe-event.ts';
 import { describeRowsUsed, describeSentSteps } from './describe-rows-used.ts';
@@ -85,6 +86,7 @@ const transientEventKinds: ReadonlySet<HospitalEvent['kind']> = new Set([
   'connecting',
   'members',
   'offline',
+  'standing',
   'status',
   'verified',
 ]);
@@ -159,10 +161,11 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
       return null;
     case 'compared':
       return describeCompared(event);
+    case 'standing':
     case 'left':
-      return 'This hospital has left the study. Future rounds will not wait for it or train on its data.';
     case 'finished':
-      return `${allRoundsAreComplete(event.rounds, terms?.rounds)}. ${event.folder === null ? 'The model stays on the server; query it with cloister ask.' : `The adapter is in ${event.folder}.`}`;
+      // `AccountLines` words these from all events so far.
+      return null;
   }
 }
 
@@ -185,11 +188,11 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   if (chosen !== null) asked.say(await (await import('./join-records.ts')).describeConsent(await store(), chosen));
   if (resumed === null || given['approve'] !== undefined) await approve(checked, link.folder, asked);
   // A service also starts after the study has ended, when its server may be gone.
-  const ended =
-    resumed && (await eventsOfFolder(link.folder)).findLast(({ event }) => event.kind === 'finished')?.event;
+  const earlier = resumed === null ? [] : (await eventsOfFolder(link.folder)).map(({ event }) => event);
+  const ended = earlier.findLast(({ kind }) => kind === 'finished');
   if (ended?.kind === 'finished' && !isComparing) {
     const result = { study: terms.id, hospital, termsHash, adapterHash: ended.adapterHash, adapter: ended.folder };
-    return print(result, describeHospitalEvent(ended, terms));
+    return print(result, new AccountLines(checked.invitation, earlier).after(ended));
   }
   const evidence = isComparing ? {} : await hospitalEvidence(terms, given);
   const { mode, privacy } = decodeTerms(terms);
@@ -223,11 +226,11 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const describe = (event: HospitalEvent): string | null => {
     if (event.kind === 'evaluation' && validates)
       return `Results on all of this hospital’s rows: ${describeMetrics(event.metrics)}`;
-    if (event.kind === 'finished' && validates) return `Validation complete. The adapter is in ${event.folder}.`;
     if (event.kind !== 'contributed' || mode !== 'steps') return describeHospitalEvent(event, terms);
     return describeSentSteps(terms, heard, event.round);
   };
   const progress = createJoinProgress();
+  const account = new AccountLines(checked.invitation);
   const show = (event: HospitalEvent, atMs: number): void => {
     if (atMs >= startedMs) asked.say(progress(event, atMs));
     // These events serve only the progress lines, and are not part of the `--json` output.
@@ -239,7 +242,8 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     const isPast = atMs < startedMs && (transientEventKinds.has(event.kind) || isAboutPads);
     const count = event.kind === 'count' && event.count.training !== 'begun' ? event.count : null;
     if (count && (count.pooled ?? count.feasibility)) asked.say(countLines(withHospitalNames(terms, count), terms));
-    tell(event, isPast ? null : describe(withHospitalNames(terms, event)));
+    const line = account.after(event) ?? describe(withHospitalNames(terms, event));
+    tell(event, isPast ? null : line);
     if (event.kind === 'evaluation' && !isPast) asked.say(keptLines(event.metrics));
   };
   if (isComparing) {

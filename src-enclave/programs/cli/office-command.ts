@@ -3,12 +3,20 @@
 
 import { Failure } from '../../common/base/failure.ts';
 import type { OfficeNews, OfficeOrder, OfficeView } from '../../common/schemas/study/office.ts';
-import { describeStudy, describeView, StudyNews } from '../../reports/describe-office.ts';
+import {
+  describeChoices,
+  describeState,
+  describeStudy,
+  describeView,
+  StudyNews,
+} from '../../reports/describe-office.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { requiredText, optionalText, readPolicy } from './read-flags.ts';
 import type { OfficeAction } from './office-flags.ts';
 import { changeOfficePassphrase, officePassphrase } from './office-passphrase.ts';
 import { runHospital } from './run-hospital-process.ts';
+import type { OfficeAccount } from '../../common/schemas/study/account/account-types.ts';
+import { accountOf } from '../../common/schemas/study/account/study-account.ts';
 import { pendingCount, resultsFirst } from '../../common/schemas/study/counts.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { countLines } from '../../reports/describe-counts.ts';
@@ -44,14 +52,14 @@ function orderOf(action: Exclude<OfficeAction, 'passphrase'>, given: GivenFlags,
   }
 }
 
-const done: Readonly<Record<OfficeOrder['kind'], string>> = {
+/** The account of the study says what the order `end` has done. */
+const done: Readonly<Record<Exclude<OfficeOrder['kind'], 'end'>, string>> = {
   without:
     'The study will not wait for this hospital until it returns. Each round still needs the minimum number of hospitals set in the terms.',
   wait: 'Changed the current round’s deadline. Later rounds use the deadline set in the terms.',
   pause: 'The study is paused. Work in progress will finish, and no new work will start. The terms are unchanged.',
   resume: 'The study has resumed.',
-  end: 'The study has ended early. Its result is the adapter from the last completed round.',
-  free: 'The hospital’s place is free, and its earlier invitations are revoked. Create a new one with cloister invite.',
+  free: 'The hospital’s place is free, and its earlier invitations are revoked. It is locked out until it opens the new one.',
   policy:
     'The server will send the new policy to the hospitals, so no new invitations are needed. If it accepts different software, each hospital must approve that.',
 };
@@ -61,7 +69,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
   if (action === 'passphrase') return await changeOfficePassphrase(folder, asked);
   const { given, isJson, context, say, tell, print } = asked;
   const order = orderOf(action, given, context.nowMs());
-  const known: { view?: OfficeView; terms?: StudyTerms; report?: string } = {};
+  const known: { view?: OfficeView; terms?: StudyTerms; report?: string; invitation?: string } = {};
   const heard = new StudyNews();
   const saved: string[] = [];
   const named = <View>(view: View): View => withHospitalNames(known.terms ?? {}, view);
@@ -87,8 +95,10 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
         return isEchoed ? undefined : tell(news, `${news.message} Retrying in ${Math.round(news.retryInMs / 1000)} s.`);
       case 'refused':
         return isEchoed ? undefined : tell(news, news.reason);
-      case 'carried-out':
       case 'invited':
+        known.invitation = news.file;
+        return say(`Send the hospital its new invitation: ${news.file}`);
+      case 'carried-out':
     }
   };
   await runHospital(
@@ -109,14 +119,15 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
     context,
     'Stopped this command. The study keeps running on the server.',
   );
-  const { view, terms, report } = known;
+  const { view, terms, report, invitation } = known;
   if (view === undefined || terms === undefined) throw new TypeError('the office process ended without a result');
   // `cloister office follow` has already printed the feasibility counts, so they are left out here.
   const counts =
     order === null ? (view.counts ?? []).filter(({ topic }) => action !== 'follow' || topic !== 'feasibility') : [];
   const result = resultOfOffice(terms, view);
-  print({ view, saved, ...(report !== undefined && { report }) }, [
-    ...closingLines(action, order, named(view), saved).map(withLocalTimes),
+  const account = accountOf({ party: 'office', terms, view });
+  print({ view, saved, ...(report !== undefined && { report }), ...(invitation !== undefined && { invitation }) }, [
+    ...closingLines(action, order, named(view), account, saved).map(withLocalTimes),
     ...(order === null ? sayStages(result, 'en') : []),
     ...sayKept(result.fineTuning, 'en', result.keptRound),
     ...resultsFirst(counts).flatMap((count) => countLines(named(count), terms)),
@@ -128,12 +139,13 @@ function closingLines(
   action: OfficeAction,
   order: OfficeOrder | null,
   view: OfficeView,
+  account: OfficeAccount,
   saved: readonly string[],
 ): readonly string[] {
-  if (action === 'show') return describeView(view);
-  if (order !== null && (pendingCount(view.counts) || (view.completed.length === 0 && view.state === 'finished')))
-    return [view.sentence];
-  if (order !== null) return [done[order.kind], view.sentence];
+  if (action === 'show') return describeView(view, account);
+  const now = [describeState(view, account), ...describeChoices(account)];
+  if (order?.kind === 'end' || (order?.kind !== 'free' && order !== null && pendingCount(view.counts))) return now;
+  if (order !== null) return [done[order.kind], ...now];
   // `cloister office follow` has already printed each round, so only the last line of the description is shown for it.
-  return describeStudy(view, saved).slice(action === 'follow' ? -1 : 0);
+  return describeStudy(view, account, saved).slice(action === 'follow' ? -1 : 0);
 }

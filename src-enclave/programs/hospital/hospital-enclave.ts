@@ -41,6 +41,7 @@ import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
 import { takeBack, takeSplitPart, withDeltas, type SplitEvent } from './split-part.ts';
 import { SwapPause } from './swap-warning.ts';
+import { StandingWatch } from './standing-watch.ts';
 import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundParts } from '../../federation/local/trainer.ts';
@@ -88,6 +89,7 @@ class HospitalRun {
   readonly #gate: DisclosureGate;
   readonly #swapPause: SwapPause;
   readonly #counts: HospitalCounts;
+  readonly #standing: StandingWatch;
   readonly #fallback = new FallbackWatch();
   readonly #exchangeKeys: ReturnType<typeof keyExchanger>;
   /** The last round whose result has been reported. The server sends a result again to a hospital that reconnects. */
@@ -104,6 +106,7 @@ class HospitalRun {
     this.#folder = folder;
     this.#model = model;
     this.#status = new HospitalStatusFile(folder.path, invitation);
+    this.#standing = new StandingWatch(invitation.terms, async (event) => await this.#emit(event));
     this.#result = new HospitalResult(opened, { ...surroundings, emit: this.#show });
     this.#swapPause = new SwapPause(job);
     this.#gate = gateOf(opened, surroundings, this.#swapPause);
@@ -118,6 +121,8 @@ class HospitalRun {
       if (event.kind === 'published') this.#lastPublished = Math.max(this.#lastPublished, event.round);
       this.#counts.hear(event);
       this.#swapPause.hear(event);
+      this.#standing.remember(event);
+      this.#status.remember(event, atMs);
       this.#surroundings.emit(event, atMs);
     }
     this.#swapPause.expectConfirmed();
@@ -155,15 +160,17 @@ class HospitalRun {
 
   /** Runs the protocol to completion, reconnecting when the connection drops. */
   async #runWithReconnect<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
-    const { signal, onCheckServer } = this.#surroundings;
+    const { onCheckServer } = this.#surroundings;
+    const signal = AbortSignal.any([this.#surroundings.signal, this.#standing.cancelled]);
     const { terms } = this.#invitation;
     const link = hospitalLink(this.#invitation, this.#job, this.#folder, this.#surroundings);
     const connection = new HospitalConnection<LocalEvent, Result>({
       ...link,
       gate: this.#gate,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
-      onWaiting: ({ participation, ...note }) => {
-        if (participation) this.#recorded = { participation };
+      onWaiting: ({ participation, standing, ...note }) => {
+        if (standing) this.#standing.take(standing);
+        else if (participation) this.#recorded = { participation };
         // A validator waits only for the final model, so it is not shown what each step is waiting for.
         else if (!this.#invitation.validates) this.#show({ kind: 'waiting', ...note });
       },
@@ -186,8 +193,10 @@ class HospitalRun {
       }
     } catch (error) {
       if (hasCode(error, 'contribution-refused')) await this.#gate.logResponses();
+      this.#standing.cancelled.throwIfAborted();
       throw error;
     } finally {
+      await this.#standing.stored;
       await this.#status.written;
     }
   }
@@ -396,7 +405,7 @@ class HospitalRun {
         return;
       }
       case 'notice':
-        yield { kind: 'status', message: event.message };
+        if (!this.#standing.covers(event.order)) yield { kind: 'status', message: event.message };
         return;
       case 'waiting':
     }

@@ -9,7 +9,7 @@ import { expectPrimitives } from '../../security/channel/self-test.ts';
 import { leaving } from '../../federation/participants/leaving.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { LeavingJob } from '../../common/schemas/study/hospital-job.ts';
-import { decodeTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type WaitNote } from '../../common/schemas/study/study.ts';
 import { hiddenStatesFolder, removeParts } from '../../security/storage/sent-states.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
@@ -44,6 +44,7 @@ export async function notifyLeaving(
     await folder.append(event, atMs);
     emit(event, atMs);
   };
+  let told: Pick<WaitNote, 'participation' | 'standing'> = {};
   const states = join(folder.path, hiddenStatesFolder);
   const leave = invitation.validates
     ? leaveValidation
@@ -63,6 +64,9 @@ export async function notifyLeaving(
       gate: gateWithoutRows(invitation, log),
       // Leaving must not require approval of the server's current software.
       expectApproved: async () => {},
+      onWaiting: ({ participation, standing }) => {
+        told = { ...told, ...(participation && { participation }), ...(standing && { standing }) };
+      },
       takePart: job.takesBack === true ? (transport, ended) => takeBack(transport, termsHash, ended) : leave,
     });
     for await (const event of connection.run(signal))
@@ -92,8 +96,8 @@ export async function notifyLeaving(
       }
     await rm(states, { recursive: true, force: true });
     if (job.takesBack === true) return;
-    await tell({ kind: 'left' });
-    await writeLeft(folder.path, invitation.hospital);
+    await tell({ kind: 'left', ...told });
+    await writeLeft(folder.path, invitation);
   } finally {
     await folder.close();
   }

@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { statusFileName, statusFileText } from '../../common/ipc/status-file.ts';
-import { noProgress, withEvent } from '../../common/schemas/study/study-progress.ts';
+import { accountOf, isOver } from '../../common/schemas/study/account/study-account.ts';
+import { noProgress, progressOf, withEvent } from '../../common/schemas/study/study-progress.ts';
+import { eventsOfFolder } from '../../security/storage/study-events.ts';
 import { describeStanding, type StudyPlace } from './hospital-status.ts';
 
 /** The minimum interval between updates caused by training steps and other progress. */
@@ -14,8 +16,9 @@ const stepsEveryMs = 5000;
 const backgroundEventKinds = new Set<HospitalEvent['kind']>(['verified', 'evaluation', 'warning', 'refused']);
 
 /** Writes the final status of a hospital that has left the study. */
-export async function writeLeft(folder: string, hospital: string): Promise<void> {
-  const status = { role: 'hospital', sentence: `${hospital} has left the study.`, isFinished: true } as const;
+export async function writeLeft(folder: string, place: StudyPlace): Promise<void> {
+  const sentence = describeStanding(progressOf(await eventsOfFolder(folder)), place);
+  const status = { role: 'hospital', sentence, isFinished: true } as const;
   // A status that cannot be written is not an error.
   await writeFileAtomically(join(folder, statusFileName), statusFileText(process.pid, new Date(), status)).catch(
     () => undefined,
@@ -40,6 +43,11 @@ export class HospitalStatusFile {
     return this.#written;
   }
 
+  /** Takes in an event of an earlier process. */
+  remember(event: HospitalEvent, atMs: number): void {
+    this.#progress = withEvent(this.#progress, { event, atMs }, false);
+  }
+
   apply(event: HospitalEvent, atMs: number): void {
     const activity = this.#progress.work?.activity;
     this.#progress = withEvent(this.#progress, { event, atMs }, true);
@@ -52,7 +60,7 @@ export class HospitalStatusFile {
     const text = statusFileText(process.pid, new Date(), {
       role: 'hospital',
       sentence: this.#lastMessage ?? describeStanding(this.#progress, this.#place),
-      isFinished: this.#progress.phase === 'finished',
+      isFinished: isOver(accountOf({ party: 'hospital', ...this.#place, progress: this.#progress })),
     });
     this.#written = this.#written
       .then(async () => await writeFileAtomically(this.#path, text))

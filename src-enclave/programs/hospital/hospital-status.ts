@@ -1,4 +1,4 @@
-// Describes a hospital's status in one sentence: what it is doing or waiting for, since when, and what happens at the deadline.
+// Renders a hospital's account in one sentence: what it is doing or waiting for, since when, and what happens at the deadline.
 
 import {
   allRoundsAreComplete,
@@ -7,15 +7,15 @@ import {
   isoTime,
   waitsForAll,
 } from '../../federation/coordinators/coordinator-status.ts';
+import type { Deadline } from '../../common/schemas/study/account/account-types.ts';
+import { accountOf } from '../../common/schemas/study/account/study-account.ts';
 import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import type { StudyProgress } from '../../common/schemas/study/study-record.ts';
-import { needsAllHospitals } from '../../common/schemas/study/contributors.ts';
-import { outsideHoursCode } from '../../common/schemas/study/training-hours.ts';
-import { countAwaited } from '../../common/schemas/study/counts.ts';
+import { accountMessages, sayEnding, sayOwnRows } from '../../common/i18n/account-messages.ts';
 import { sayCountStatus } from '../../common/i18n/count-messages.ts';
 import { hospitalNameIn, withHospitalNames } from '../../common/i18n/hospital-names.ts';
 
-export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms'>;
+export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms' | 'validates'>;
 
 const activities = {
   readingTexts: 'reading its texts with the model',
@@ -26,41 +26,51 @@ const activities = {
   trainingLocalOnly: 'training and testing a local-only model for comparison',
 };
 
-export function describeStanding(progress: StudyProgress, { hospital: id, terms }: StudyPlace): string {
-  const { link, phase, phaseSinceMs, round, step, steps, deadlineMs, waiting, counts, work } = withHospitalNames(
-    terms,
-    progress,
-  );
-  const hospital = hospitalNameIn(terms, id);
-  if (phase === 'finished') return `${allRoundsAreComplete(round, terms.rounds)}; ${hospital} has finished.`;
-  if (work !== undefined) return `${hospital} has been ${activities[work.activity]} since ${isoTime(work.sinceMs)}.`;
-  const { mode } = decodeTerms(terms);
-  const hasTrained = phase === 'training' && mode !== 'steps' && steps > 0 && step === steps;
-  // Local computation continues without a connection.
-  const isWorking = phase === 'computing-states' || (phase === 'training' && !hasTrained);
-  if (link.state === 'offline' && (!isWorking || link.failure?.code === outsideHoursCode))
-    return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} Cloister will reconnect automatically, and no progress is lost.`;
-  if (phase === 'idle' || (link.state === 'checking' && !isWorking))
-    return `${hospital} has been connecting to the server and checking its ${terms.unattested ? 'identity' : 'attestation'} since ${isoTime(link.sinceMs)}.`;
-  if (progress.members?.state === 'asked') return `${hospital} is waiting for its user to confirm the members’ code.`;
-  const count = countAwaited(counts);
-  if (count !== undefined) return sayCountStatus(count, 'en');
-  const place = `Round ${round} of ${terms.rounds}`;
-  if (waiting?.shortage) return describeShortage(waiting.shortage);
-  if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states')
-    return `${round === 0 ? '' : `${place}: `}${hospital} has been waiting ${describeWait(waiting, terms)}`;
+function describeDeadline(deadline: Deadline): string {
+  if (deadline.kind === 'needs-all') return waitsForAll;
+  return deadline.kind === 'at'
+    ? `at ${isoTime(deadline.atMs)} the round will end without the missing hospitals if at least ${deadline.minimum} have contributed`
+    : 'there is no deadline, so the round ends when all hospitals have contributed';
+}
+
+export function describeStanding(progress: StudyProgress, { hospital: id, terms, validates }: StudyPlace): string {
+  const account = accountOf({ party: 'hospital', terms, validates, progress });
+  const { link, phaseSinceMs, step, steps } = progress;
+  const [cause, { rounds, deadline }] = [withHospitalNames(terms, account.cause), account];
+  const [hospital, ending, { mode }] = [hospitalNameIn(terms, id), sayEnding(account, 'en'), decodeTerms(terms)];
+  const place = `Round ${rounds.current} of ${rounds.planned}`;
   const since = `since ${isoTime(phaseSinceMs)}`;
   const part = steps > 0 ? `, step ${step} of ${steps}` : '';
-  const atDeadline = needsAllHospitals(terms)
-    ? waitsForAll
-    : deadlineMs === null
-      ? 'there is no deadline, so the round ends when all hospitals have contributed'
-      : `at ${isoTime(deadlineMs)} the round will end without the missing hospitals if at least ${terms.minimumHospitals} have contributed`;
-  switch (hasTrained ? 'waiting-result' : phase) {
+  switch (cause.kind) {
+    case 'left':
+      return [`${hospital} has left the study.`, ...(validates ? [] : sayOwnRows(account, 'en')), ...ending].join(' ');
+    case 'ended':
+      return ending[0] ?? `${allRoundsAreComplete(rounds.done)}; ${hospital} has finished.`;
+    case 'work':
+      return `${hospital} has been ${activities[cause.work.activity]} since ${isoTime(cause.work.sinceMs)}.`;
+    case 'offline':
+    case 'outside-hours':
+    case 'pad-wanted':
+      return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} Cloister will reconnect automatically, and no progress is lost.`;
+    case 'members-code':
+      return `${hospital} is waiting for its user to confirm the members’ code.`;
+    case 'office-pause':
+      return `${accountMessages.en.paused} ${accountMessages.en.pausedNext}`;
+    case 'too-few':
+      return describeShortage(cause.shortage);
+    case 'count':
+      return [...ending, sayCountStatus(cause.count, 'en')].join(' ');
+    case 'awaits-model':
+      return `${hospital} tests the model as soon as the server provides it.`;
+    case 'testing':
+      return [...ending, `${hospital} is about to test the final model.`].join(' ');
+    case 'waits':
+      return `${rounds.current === 0 ? '' : `${place}: `}${hospital} has been waiting ${describeWait({ ...cause, deadlineMs: deadline.kind === 'at' ? deadline.atMs : null }, deadline.kind === 'needs-all')}`;
     case 'training':
+    case 'quiet':
       return mode === 'steps'
         ? `${place}${part}: ${hospital} has been training with the other hospitals ${since}.`
-        : `${place}${part}: ${hospital} has been training locally ${since}; ${atDeadline}.`;
+        : `${place}${part}: ${hospital} has been training locally ${since}; ${describeDeadline(deadline)}.`;
     case 'computing-states':
       return `${hospital} is computing hidden states with the model’s first layers: part ${step} of ${steps}.`;
     case 'sending-states':
@@ -69,12 +79,14 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
       return `${place}${part}: the server is training on the hospitals’ hidden states.`;
     case 'waiting-result':
       return mode !== 'split'
-        ? `${place}: ${hospital} has finished local training and has been waiting for the server and the other hospitals ${since}; ${atDeadline}.`
+        ? `${place}: ${hospital} has finished local training and has been waiting for the server and the other hospitals ${since}; ${describeDeadline(deadline)}.`
         : `${hospital} has sent its hidden states and is waiting for the other hospitals.`;
-    case 'preparing':
     case 'waiting-round':
-      return round === 0
+      return rounds.current === 0
         ? `${hospital} is connected and has been waiting ${since} for the server to start a round.`
         : `${place} is complete; ${hospital} has been waiting ${since} for the server to continue.`;
+    default:
+      // The remaining causes are about a process that is not connected yet, or arise only in the app.
+      return `${hospital} has been connecting to the server and checking its ${terms.unattested ? 'identity' : 'attestation'} since ${isoTime(link.sinceMs)}.`;
   }
 }

@@ -31,6 +31,8 @@ import { sayCountStatus } from '../../common/i18n/count-messages.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { padSizesOf, statedRows } from '../../ml/recipe/pad-need.ts';
 import { withExactCounts } from '../../common/schemas/results/result-model.ts';
+import { withDepartures } from '../../common/schemas/study/account/office-account.ts';
+import { invitedDays } from '../../common/schemas/study/invited-days.ts';
 import { withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
 
 /**
@@ -96,9 +98,10 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   }
 }
 
-/** Removes inexact row counts from the server's view, and gives its results one positive label even if the server is of an earlier release. */
+/** Removes inexact row counts from the server's view, and completes the results of a server of an earlier release. */
 function corrected({ terms }: OfficeFolder, view: OfficeView): OfficeView {
-  return { ...withExactCounts(terms, view), ...(view.counts && { counts: withOnePositiveLabel(view.counts) }) };
+  const counts = view.counts && { counts: withOnePositiveLabel(view.counts) };
+  return withDepartures(terms, { ...withExactCounts(terms, view), ...counts });
 }
 
 /** Adds to the server's view the validators that were invited later and have not connected to it yet. */
@@ -226,11 +229,21 @@ class Conversation {
       if (!isUnknown) this.#show(withInvited(await this.#link.order(this.#signed(order)), this.#folder));
       // Store the policy that the server has accepted, so that later invitations carry it.
       if (order.kind === 'policy') await writeForOperator(this.#folder, this.#folder.server ?? '', order.renewal);
+      if (order.kind === 'free') await this.#inviteAgain(order.hospital);
       tell({ kind: 'carried-out', order: order.kind });
     } catch (error) {
       if (!this.#job.follows || !(error instanceof Failure) || isNetworkFailure(error)) throw error;
       tell({ kind: 'refused', code: error.code, reason: error.message });
     }
+  }
+
+  /** Replaces the invitation that a reset has made void. It is dated after the reset even if this computer's clock is behind the server's. */
+  async #inviteAgain(hospital: string): Promise<void> {
+    const { server, policy } = readOfficeFolder(this.#folder.path);
+    const { resetAt, validates } = this.#shown?.hospitals.find((one) => one.hospital === hospital) ?? {};
+    const issuedAt = new Date(Math.max(Date.now(), resetAt === undefined ? 0 : Date.parse(resetAt) + 1)).toISOString();
+    const given = { server: server ?? '', policy: policy ?? '', hospital, days: invitedDays, validates, issuedAt };
+    this.#surroundings.tell({ kind: 'invited', hospital, file: await writeInvitation(this.#folder, given) });
   }
 
   /**

@@ -71,10 +71,10 @@ function peersSecretOf(office: KeyObject, study: string): string {
 type NewInvitation = Omit<
   InvitationBody,
   'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret' | 'membership'
->;
+> & { readonly issuedAt?: string };
 
 export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, office: KeyObject): string {
-  const issuedAt = new Date().toISOString();
+  const { issuedAt = new Date().toISOString() } = given;
   const nonce = randomBytes(16).toString('base64');
   const { terms, hospital, expiresAt } = given;
   const { mode, isSecure, hasValidationSums, ownKeys, unattested, flower } = decodeTerms(terms);

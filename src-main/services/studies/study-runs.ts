@@ -99,7 +99,11 @@ export class StudyRuns {
     this.#studies.set(record.id, study);
     this.#stored.damaged = this.#stored.damaged.filter((id) => id !== record.id);
     if (known === undefined) this.#options.onActivity('study-opened', record.terms.title);
-    this.#changed(study);
+    // A hospital whose place was reset has been waiting for this invitation.
+    const { code } = study.failure ?? study.progress.link.failure ?? {};
+    if (code !== 'enrolment-refused') this.#changed(study);
+    else if (study.process === null) await this.resume(record.id);
+    else this.restart(record.id);
     return viewOf(study);
   }
 

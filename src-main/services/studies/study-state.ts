@@ -12,6 +12,7 @@ import type {
   StudyState,
   StudyView,
 } from '../../../src-enclave/common/schemas/study/study-record.ts';
+import { isCancelled } from '../../../src-enclave/common/schemas/study/account/hospital-account.ts';
 import { noProgress } from '../../../src-enclave/common/schemas/study/study-progress.ts';
 
 /** A follow-up task of a finished study: a question for the model that the server hosts, or a comparison with local-only training. */
@@ -64,6 +65,7 @@ export function stateOf({ record, progress, failure }: Study): StudyState {
   if (record.leftAtMs !== null) return 'left';
   if (record.agreement === null) return 'invited';
   if (progress.phase === 'finished') return 'finished';
+  if (isCancelled(progress)) return 'cancelled';
   if (record.agreement.isPaused) return 'paused';
   return failure === null ? 'running' : 'failed';
 }

@@ -1,79 +1,33 @@
-// The parts of the study office's page that deal with counts summed across hospitals: their status, the decision after the feasibility
-// count, and inviting hospitals to validate the model.
+// The parts of the study office's page that deal with counts summed across hospitals: the decision after the feasibility count, and
+// inviting hospitals to validate the model.
 
-import { useState, type ReactElement } from 'react';
-import {
-  isCalledOff,
-  pendingCount,
-  sayCountStatus,
-  type CountView,
-  type OfficeRecord,
-} from '../../../src-main/contract/index.ts';
+import type { ReactElement } from 'react';
+import type { OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
-import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
-import { StatusLine } from '../../components/status-line.tsx';
-import { api } from '../../app/api.ts';
-import { attempt } from '../../app/attempt.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { EndStudyButton } from '../office/end-study.tsx';
 import { InviteForm } from '../office/office-hospitals.tsx';
+import { officeAccount } from '../office/office-status.ts';
+import { takeStep } from '../study-page/take-step.ts';
 
-/** Returns the count that determines the study's status line, or undefined if the training rounds or the connection determine it. */
-export function leadingCount({ state, view, study }: OfficeRecord): CountView | undefined {
-  if (view === null || view.trouble !== null || (state !== 'connected' && state !== 'over')) return undefined;
-  const isUntrained = isCalledOff(view.counts) || study?.terms.counts?.given !== undefined;
-  return pendingCount(view.counts) ?? (isUntrained ? view.counts?.[0] : undefined);
-}
-
-export function CountStatus({ id, count }: { readonly id: string; readonly count: CountView }): ReactElement {
-  const { t, language } = useTexts();
-  const [isAsking, setAsking] = useState(false);
-  const { state, training } = count;
-  const isYours = training === 'held' && state !== 'open';
-  const order = (wish: Parameters<typeof api.office.order>[0]['wish']): void =>
-    void attempt(api.office.order({ id, wish }));
-  const actions = isYours ? (
+export function TrainingDecision({ record }: { readonly record: OfficeRecord }): ReactElement {
+  const { t } = useTexts();
+  return (
     <div className="row wrap">
-      <Button variant="quiet" onPress={() => setAsking(true)}>
-        {t('counts.callOff')}
-      </Button>
-      <Button variant="primary" onPress={() => order({ kind: 'resume' })}>
+      <EndStudyButton record={record} />
+      <Button variant="primary" onPress={() => void takeStep({ kind: 'start', id: record.id })}>
         {t('counts.begin')}
       </Button>
     </div>
-  ) : undefined;
-  return (
-    <>
-      <StatusLine
-        tone={state === 'open' ? 'onTime' : training === undefined ? 'finished' : 'idle'}
-        firstLine={isYours ? t('counts.yours') : sayCountStatus(count, language)}
-        action={actions}
-      />
-      {isAsking ? (
-        <ConfirmDialog
-          isDanger
-          title={t('counts.callOffTitle')}
-          confirmLabel={t('counts.callOffConfirm')}
-          onCancel={() => setAsking(false)}
-          onConfirm={() => {
-            setAsking(false);
-            order({ kind: 'end' });
-          }}
-        >
-          {t('counts.callOffText')}
-        </ConfirmDialog>
-      ) : null}
-    </>
   );
 }
 
-export function InviteValidator({
-  record: { id, study, view },
-}: {
-  readonly record: OfficeRecord;
-}): ReactElement | null {
+export function InviteValidator({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
-  const hasEnded = view?.state === 'finished' && !isCalledOff(view.counts);
+  const { id, study } = record;
+  const { ending } = officeAccount(record);
+  const hasEnded = ending !== null && ending.cause !== 'cancelled';
   if (!hasEnded || !study?.mayAddHospitals || study.terms.counts?.results === undefined) return null;
   return (
     <Disclosure title={t('counts.invite.title')}>

@@ -1,16 +1,7 @@
-// Builds the text about a study's counts for a hospital's page: in the plain-language terms and in the status line.
+// Builds the text about a study's counts for the plain-language terms on a hospital's page.
 
-import {
-  countAwaited,
-  countsAlone,
-  renderMessage,
-  sayCountStatus,
-  termRows,
-  withHospitalNames,
-  type StudyView,
-} from '../../../src-main/contract/index.ts';
+import { countsAlone, renderMessage, termRows, type StudyView } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { roundsDone } from '../studies/study-numbers.ts';
 
 export type TermsReader = Pick<StudyView, 'terms'> & Partial<Pick<StudyView, 'hospital' | 'validates'>>;
 
@@ -36,15 +27,4 @@ export function useCountSentences(study: TermsReader): readonly string[] {
       : [t(`counts.plain.${validates || !feasibility ? 'results' : results ? 'both' : 'feasibility'}`)]),
     ...cautions.map((said) => `${said.charAt(0).toUpperCase()}${said.slice(1)}.`),
   ];
-}
-
-/** Returns a replacement for the first line of the study's status, or null if the status of the training rounds applies. */
-export function useCountStatus(study: StudyView): string | null {
-  const { t, language } = useTexts();
-  const { state, isRunning, progress, terms, validates } = study;
-  if (state === 'finished') return validates ? t('counts.validated') : null;
-  if (state !== 'running' || !isRunning || progress.link.state !== 'open') return null;
-  const count = countAwaited(progress.counts);
-  if (count !== undefined) return sayCountStatus(withHospitalNames(terms, count), language);
-  return terms.counts?.results !== undefined && roundsDone(study) >= terms.rounds ? t('counts.testing') : null;
 }

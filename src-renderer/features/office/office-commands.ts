@@ -20,10 +20,14 @@ export async function openOffice(): Promise<void> {
   go({ kind: 'study', id: record.id, tab: null });
 }
 
-/** @param hospital The name of the hospital that the order concerns, for the confirmation. */
-export async function give(id: string, wish: OfficeAction, hospital = ''): Promise<void> {
-  if (!(await succeeds(api.office.order({ id, wish })))) return;
-  toasts.show({ message: i18next.t(`office.done.${wish.kind}`, { hospital }) });
+/**
+ * Returns true if the order was carried out.
+ * @param hospital The name of the hospital that the order concerns, for the confirmation.
+ */
+export async function give(id: string, wish: OfficeAction, hospital = ''): Promise<boolean> {
+  const isDone = await succeeds(api.office.order({ id, wish }));
+  if (isDone) toasts.show({ message: i18next.t(`office.done.${wish.kind}`, { hospital }) });
+  return isDone;
 }
 
 export async function invite(id: string, hospital: string, validates = false): Promise<boolean> {

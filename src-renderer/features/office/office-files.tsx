@@ -12,7 +12,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { save, serve, takePart } from './office-commands.ts';
 import { OfficePads } from './office-pads.tsx';
-import { isLocked } from './office-status.ts';
+import { officeAccount } from './office-status.ts';
 
 const invitationSuffix = '.cloister-study';
 /** Returns the hospital that an invitation file is for, or null for the server operator's file. */
@@ -45,7 +45,7 @@ function UnusedFiles({ record }: { readonly record: OfficeRecord }): ReactElemen
     return view?.state === 'finished' ? awaited.has(hospital) && !joined.has(hospital) : !joined.has(hospital);
   });
   // While the key is locked, it is unknown which files have been used.
-  if (study === null || isLocked(record) || files.length === 0) return null;
+  if (study === null || officeAccount(record).cause.kind === 'locked' || files.length === 0) return null;
   return (
     <Card
       title={t('office.files.title')}

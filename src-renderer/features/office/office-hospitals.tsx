@@ -1,15 +1,16 @@
 // The study office's controls on the Hospitals tab: the menu for one hospital, and the form to invite another.
 
 import { useState, type ReactElement } from 'react';
-import { hospitalNameIn, neededFor, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';
+import { can, hospitalNameIn, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Form } from '../../components/form.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
 import { TextField } from '../../components/text-field.tsx';
-import { toasts } from '../../components/toast.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { give, invite } from './office-commands.ts';
+import { give, invite, save } from './office-commands.ts';
+import { officeAccount } from './office-status.ts';
 
 type HospitalMenuProps = {
   readonly record: OfficeRecord;
@@ -18,34 +19,49 @@ type HospitalMenuProps = {
 
 export function HospitalMenu({ record, row }: HospitalMenuProps): ReactElement {
   const { t } = useTexts();
-  const { id, state, study, view } = record;
-  const { hospital, isAwaited = false, validates } = row;
+  const [isAsking, setAsking] = useState(false);
+  const [{ id }, account, { hospital, validates }] = [record, officeAccount(record), row];
   const name = hospitalNameIn(record, hospital);
-  const need = study && neededFor(study.terms, validates === true, view?.state === 'finished');
   const act = (action: string): void => {
     if (action === 'invite') void invite(id, hospital, validates);
-    else if (action === 'free') void give(id, { kind: 'free', hospital }, name);
-    else if (need === null) void give(id, { kind: 'without', hospital }, name);
-    else toasts.show({ message: t(`office.hospitals.needed.${need}`, { hospital: name }), tone: 'caution' });
+    else if (action === 'free') setAsking(true);
+    else void give(id, { kind: 'without', hospital }, name);
+  };
+  const reset = async (): Promise<void> => {
+    setAsking(false);
+    if (await give(id, { kind: 'free', hospital }, name)) await save(id, { file: `${hospital}.cloister-study` });
   };
   return (
-    <MenuButton
-      icon="more"
-      size="sm"
-      label={t('office.hospitals.actions', { hospital: name })}
-      items={[
-        { id: 'without', label: t('office.hospitals.without'), isDisabled: state !== 'connected' || !isAwaited },
-        { id: 'invite', label: t('office.hospitals.invite') },
-        { id: 'free', label: t('office.hospitals.free'), isDisabled: state !== 'connected' },
-      ]}
-      onAction={act}
-    />
+    <>
+      <MenuButton
+        icon="more"
+        size="sm"
+        label={t('office.hospitals.actions', { hospital: name })}
+        items={[
+          { id: 'without', label: t('office.hospitals.without'), isDisabled: !can(account, 'without', hospital) },
+          { id: 'invite', label: t('office.hospitals.invite') },
+          { id: 'free', label: t('office.hospitals.free'), isDisabled: !can(account, 'reset', hospital) },
+        ]}
+        onAction={act}
+      />
+      {isAsking ? (
+        <ConfirmDialog
+          isDanger
+          title={t('office.hospitals.freeTitle', { hospital: name })}
+          confirmLabel={t('office.hospitals.freeConfirm')}
+          onCancel={() => setAsking(false)}
+          onConfirm={() => void reset()}
+        >
+          {t('office.hospitals.freeText', { hospital: name })}
+        </ConfirmDialog>
+      ) : null}
+    </>
   );
 }
 
 export function InviteAnother({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
-  if (record.study?.mayAddHospitals !== true || record.view?.state === 'finished') return null;
+  if (record.study?.mayAddHospitals !== true || officeAccount(record).ending !== null) return null;
   return (
     <Card title={t('office.add.title')} help={t('office.add.help')}>
       <InviteForm id={record.id} />

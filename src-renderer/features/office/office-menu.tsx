@@ -1,16 +1,16 @@
 // The study office's menu for steering a study, with its dialogs.
 
 import { useRef, useState, type ReactElement } from 'react';
-import { pendingCount, type OfficeRecord } from '../../../src-main/contract/index.ts';
+import { can, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
-import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { EndDialog } from './end-study.tsx';
 import { give, renewPolicy, save } from './office-commands.ts';
 import { PassphraseDialog } from './office-passphrase.tsx';
-import { isLocked } from './office-status.ts';
+import { officeAccount } from './office-status.ts';
 import { RemoveOfficeDialog } from './removed-offices.tsx';
 
 type Asked = 'end' | 'wait' | 'passphrase' | 'remove' | null;
@@ -20,10 +20,7 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
   const [asked, setAsked] = useState<Asked>(null);
   const policy = useRef<HTMLInputElement>(null);
   const { id, view, state } = record;
-  const canSteer = state === 'connected' && view !== null && view.state !== 'finished';
-  // After training, a deadline is the only way to stop waiting for counts that an unattested study needs.
-  const awaitsCounts = state === 'connected' && record.study?.terms.unattested && pendingCount(view?.counts);
-  const hasResult = (view?.completed.length ?? 0) > 0;
+  const account = officeAccount(record);
   const act = (action: string): void => {
     if (action === 'end' || action === 'wait' || action === 'passphrase') setAsked(action);
     else if (action === 'policy') policy.current?.click();
@@ -41,16 +38,16 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
             label: t('office.actions.saveResult'),
             isDisabled: view?.completed.at(-1)?.hasAdapter !== true,
           },
-          { id: 'pause', label: t('office.actions.pause'), isDisabled: !canSteer || view.state !== 'running' },
-          { id: 'wait', label: t('office.actions.wait'), isDisabled: !canSteer && !awaitsCounts },
-          { id: 'end', label: t('office.actions.end'), isDisabled: !canSteer || !hasResult },
+          { id: 'pause', label: t('office.actions.pause'), isDisabled: !can(account, 'pause') },
+          { id: 'wait', label: t('office.actions.wait'), isDisabled: !can(account, 'deadline') },
+          { id: 'end', label: t('office.actions.end'), isDisabled: !can(account, 'end') },
           ...(record.study?.terms.unattested
             ? []
             : [{ id: 'policy', label: t('office.actions.policy'), isDisabled: state !== 'connected' }]),
           {
             id: 'passphrase',
             label: t('office.actions.passphrase'),
-            isDisabled: record.study === null || isLocked(record),
+            isDisabled: record.study === null || account.cause.kind === 'locked',
           },
           { separator: true },
           { id: 'remove', label: t('common.removeFromTheList') },
@@ -78,24 +75,6 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
 }
 
 type DialogProps = { readonly record: OfficeRecord; readonly onClose: () => void };
-
-function EndDialog({ record: { id, view }, onClose }: DialogProps): ReactElement {
-  const { t, format } = useTexts();
-  return (
-    <ConfirmDialog
-      isDanger
-      title={t('office.end.title')}
-      confirmLabel={t('office.end.confirm')}
-      onCancel={onClose}
-      onConfirm={() => {
-        onClose();
-        void give(id, { kind: 'end' });
-      }}
-    >
-      {t('office.end.text', { round: format.count(view?.completed.at(-1)?.round ?? 0) })}
-    </ConfirmDialog>
-  );
-}
 
 function WaitDialog({ record: { id, view }, onClose }: DialogProps): ReactElement {
   const { t, format } = useTexts();

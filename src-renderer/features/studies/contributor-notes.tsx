@@ -12,26 +12,12 @@ import {
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
-import { StatusLine } from '../../components/status-line.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-export function ShortageLine({
-  shortage,
-  action,
-}: {
-  readonly shortage: Shortage;
-  readonly action?: ReactNode;
-}): ReactElement {
-  const { language } = useTexts();
+export function shortageWords(shortage: Shortage, language: Parameters<typeof renderMessage>[1]) {
   const [problem, remedy] = shortageSentences(shortage);
-  return (
-    <StatusLine
-      tone="serverSilent"
-      firstLine={`${renderMessage(problem, language)}.`}
-      secondLine={`${renderMessage(remedy, language)}.`}
-      action={action}
-    />
-  );
+  const [firstLine, secondLine] = [`${renderMessage(problem, language)}.`, `${renderMessage(remedy, language)}.`];
+  return { tone: 'serverSilent', firstLine, secondLine } as const;
 }
 
 export function OwnEpsilonNote({ terms }: Pick<StudyView, 'terms'>): ReactElement | null {
@@ -44,7 +30,7 @@ export function OwnEpsilonNote({ terms }: Pick<StudyView, 'terms'>): ReactElemen
 export function HospitalWarnings({ study }: { readonly study: StudyView }): ReactNode {
   const { language } = useTexts();
   const { terms, agreement, state } = study;
-  if (agreement === null || state === 'finished' || state === 'left') return null;
+  if (agreement === null || state === 'finished' || state === 'cancelled' || state === 'left') return null;
   const { late } = study.progress;
   return (
     <>

@@ -65,8 +65,8 @@ export function HospitalsTab({ roles }: { readonly roles: StudyRoles }): ReactEl
       id: 'state',
       header: t('common.state'),
       isWrapping: true,
-      cell: ({ state, isAwaited = false, late }) => {
-        const shown = state && office?.view ? shownStateOf({ state, isAwaited }, office.view) : state;
+      cell: ({ state, isAwaited = false, late, resetAt }) => {
+        const shown = state && office?.view ? shownStateOf({ state, isAwaited, resetAt }, office.view) : state;
         return renderMessage([shown && t(`office.hospitals.states.${shown}`), late && latenessPhrase(late)], language);
       },
     },

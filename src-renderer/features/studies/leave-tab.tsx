@@ -1,7 +1,7 @@
 // The tab for leaving a study, with a single confirmation. It gives equal space to what leaving changes and what it cannot undo.
 
 import { useState, type ReactElement } from 'react';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { actionOf, sayEffect, sayOwnRows, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
@@ -12,14 +12,16 @@ import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { roundsContributed } from './study-numbers.ts';
+import { hospitalAccount } from '../study-page/next-steps.ts';
 
 export function LeaveTab({ study }: { readonly study: StudyView }): ReactElement {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const [isAsked, setAsked] = useState(false);
   const { leftAtMs, agreement } = study;
-  const rounds = roundsContributed(study);
   const words = study.validates ? 'studies.leave.validator' : 'studies.leave';
+  const account = hospitalAccount(study);
+  const kept = account.model.isUsed ? [t('studies.leave.staysText'), t('studies.leave.law')] : [];
+  const now = [t(`${words}.nowText`), ...sayEffect(actionOf(account, 'leave'), language)].join(' ');
   if (agreement === null) return <Note>{t('studies.leave.notIn')}</Note>;
   return (
     <div className="page">
@@ -32,15 +34,13 @@ export function LeaveTab({ study }: { readonly study: StudyView }): ReactElement
         <FactList
           isStacked
           facts={[
-            { kind: 'proved', title: t('studies.leave.now'), text: t(`${words}.nowText`) },
+            { kind: 'proved', title: t('studies.leave.now'), text: now },
             {
               kind: 'unproved',
               title: t('studies.leave.stays'),
               text: study.validates
                 ? t('studies.leave.validator.staysText')
-                : rounds === 0
-                  ? t('studies.leave.staysNone')
-                  : `${t('studies.leave.staysText', { count: rounds, rounds: format.count(rounds) })} ${t('studies.leave.law')}`,
+                : [...sayOwnRows(account, language), ...kept].join(' '),
             },
             { kind: 'proved', title: t('studies.leave.server'), text: t(`${words}.serverText`) },
           ]}
@@ -63,7 +63,7 @@ export function LeaveTab({ study }: { readonly study: StudyView }): ReactElement
           </p>
         </div>
       </Card>
-      {isAsked ? <LeaveDialog study={study} onClose={() => setAsked(false)} /> : null}
+      {isAsked ? <LeaveDialog study={study} text={now} onClose={() => setAsked(false)} /> : null}
     </div>
   );
 }
@@ -79,7 +79,9 @@ function ServerNotified({ study }: { readonly study: StudyView }): string {
   });
 }
 
-function LeaveDialog({ study, onClose }: { readonly study: StudyView; readonly onClose: () => void }): ReactElement {
+type LeaveDialogProps = { readonly study: StudyView; readonly text: string; readonly onClose: () => void };
+
+function LeaveDialog({ study, text, onClose }: LeaveDialogProps): ReactElement {
   const { t } = useTexts();
   const [isPending, setPending] = useState(false);
   const { id, terms } = study;
@@ -98,7 +100,7 @@ function LeaveDialog({ study, onClose }: { readonly study: StudyView; readonly o
       onConfirm={() => void leave()}
       onCancel={onClose}
     >
-      {t(study.validates ? 'studies.leave.validator.nowText' : 'studies.leave.nowText')}
+      {text}
     </ConfirmDialog>
   );
 }

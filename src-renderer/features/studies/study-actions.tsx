@@ -1,7 +1,7 @@
 // The buttons in the header of a study's page. The button for a step that the study is waiting for is in its status instead.
 
 import { useState, type ReactElement } from 'react';
-import { isCalledOff, type StudyView } from '../../../src-main/contract/index.ts';
+import { can, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import type { StudyRoles } from '../../app/study-roles.ts';
@@ -9,21 +9,20 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
 import { UseStudyModelButton } from '../models/use-model-button.tsx';
 import { OfficeMenu } from '../office/office-menu.tsx';
+import { officeAccount } from '../office/office-status.ts';
 import { ReportButton } from '../paper/report-button.tsx';
 import { useQuestionUsing } from '../question/question-models.ts';
+import { hospitalAccount } from '../study-page/next-steps.ts';
 import { pauseStudy, removeStudy, resumeStudy } from './study-commands.ts';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
 
-/** The failure codes that get no "Try again" button, because the page offers its own remedy for them. */
-const codesWithOwnRemedy: ReadonlySet<string> = new Set(['vault-locked', 'people-withdrawn']);
-
 export function StudyActions({ roles: { study, office } }: { readonly roles: StudyRoles }): ReactElement {
-  const hasEnded = office?.view?.state === 'finished' && !isCalledOff(office.view.counts);
+  const ending = office && officeAccount(office).ending;
   return (
     <>
       {office && <OfficeMenu record={office} />}
       {study && <HospitalActions study={study} />}
-      {hasEnded ? (
+      {office && ending && ending.cause !== 'cancelled' ? (
         <ReportButton subject={{ of: 'office', id: office.id }} isFinished />
       ) : (
         study && <ReportButton subject={{ of: 'study', id: study.id }} isFinished={study.state === 'finished'} />
@@ -35,12 +34,12 @@ export function StudyActions({ roles: { study, office } }: { readonly roles: Stu
 
 function HospitalActions({ study }: { readonly study: StudyView }): ReactElement {
   const { t } = useTexts();
-  const { id, state, failure } = study;
+  const [{ id }, account] = [study, hospitalAccount(study)];
   const title = useQuestionUsing({ id, from: 'study' });
   const [isAsking, setAsking] = useState(false);
   return (
     <>
-      {state === 'running' ? (
+      {can(account, 'pause') ? (
         <Button icon="pause" onPress={() => void pauseStudy(id)}>
           {t('common.pause')}
         </Button>
@@ -50,12 +49,12 @@ function HospitalActions({ study }: { readonly study: StudyView }): ReactElement
           {t('common.exportAdapter')}
         </Button>
       ) : null}
-      {state === 'failed' && !codesWithOwnRemedy.has(failure?.code ?? '') ? (
+      {can(account, 'retry') ? (
         <Button variant="primary" icon="redo" onPress={() => void resumeStudy(id)}>
           {t('common.tryAgain')}
         </Button>
       ) : null}
-      {state === 'invited' || state === 'left' ? (
+      {can(account, 'remove') ? (
         <Button variant="quiet" onPress={() => (title === undefined ? removeStudy(study) : setAsking(true))}>
           {t('common.removeFromTheList')}
         </Button>

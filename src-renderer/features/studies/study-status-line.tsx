@@ -1,9 +1,11 @@
-// A study's status line. It is the only part of the page that re-renders every second.
+// A study's status line at a hospital. It is the only part of the page that re-renders every second.
 
 import type { ReactElement, ReactNode } from 'react';
 import {
-  outsideHoursCode,
-  padWantedCode,
+  accountMessages,
+  sayCountStatus,
+  sayEnding,
+  sayOwnRows,
   withHospitalNames,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
@@ -11,42 +13,57 @@ import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { useNow } from '../../app/use-now.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useStatusMessages } from '../home/status-messages.ts';
-import { awaitsComparison } from '../study-page/next-steps.ts';
-import { ShortageLine } from './contributor-notes.tsx';
+import { hospitalAccount } from '../study-page/next-steps.ts';
+import { shortageWords } from './contributor-notes.tsx';
 import { studyStatus } from './study-status.ts';
-import { useCountStatus } from '../counts/study-count-messages.ts';
 
 type StatusWords = { readonly tone: StatusTone; readonly firstLine: string; readonly secondLine?: string | undefined };
 
+const linesOf = (tone: StatusTone, [firstLine = '', ...rest]: readonly string[]): StatusWords => ({
+  tone,
+  firstLine,
+  secondLine: rest.join(' ') || undefined,
+});
+
 /** Returns the status of a study at this hospital in the user's language. */
 export function useStudyStatusMessages(study: StudyView, nowMs: number): StatusWords {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const words = useStatusMessages('studies.status');
-  const { tone, lead, first, second } = studyStatus(study, nowMs);
-  const counting = useCountStatus(study);
-  const { failure, retryAtMs } = study.progress.link;
-  if (study.state === 'paused' && study.isElsewhere)
-    return { tone: 'idle', firstLine: t('unattended.elsewhere.runs'), secondLine: t('unattended.elsewhere.next') };
-  if (study.state === 'running' && failure?.code === outsideHoursCode)
-    return {
-      tone: 'paused',
-      firstLine: t('unattended.hours.outside'),
-      secondLine: t('unattended.hours.resumes', { time: format.dateTime(retryAtMs ?? nowMs) }),
-    };
-  if (study.state === 'running' && failure?.code === padWantedCode)
-    return { tone: 'paused', firstLine: t('joining.padWanted'), secondLine: t('joining.padWantedNext') };
-  if (awaitsComparison(study)) return { tone: 'paused', firstLine: t('studies.members.waits') };
-  if (counting !== null) return { tone: study.state === 'finished' ? tone : 'onTime', firstLine: counting };
-  // A hospital that only validates takes no part in the rounds.
-  if (study.validates && isConnected(study)) return { tone: 'onTime', firstLine: t('office.validatorWaits') };
-  return {
-    tone,
-    firstLine: lead === undefined ? words(first) : `${words(lead)} ${words(first)}`,
-    secondLine: second.map((sentence) => words(sentence)).join(' ') || undefined,
-  };
+  const account = hospitalAccount(study, nowMs);
+  const { cause, state } = account;
+  const ending = sayEnding(account, language);
+  if (state === 'cancelled') return linesOf('idle', ending);
+  const { tone, lead, first, second } = studyStatus(study, account, nowMs);
+  const usual = [lead === undefined ? words(first) : `${words(lead)} ${words(first)}`, ...second.map(words)];
+  switch (cause.kind) {
+    case 'elsewhere':
+      return linesOf('idle', [t('unattended.elsewhere.runs'), t('unattended.elsewhere.next')]);
+    case 'outside-hours': {
+      const time = format.dateTime(study.progress.link.retryAtMs ?? nowMs);
+      return linesOf('paused', [t('unattended.hours.outside'), t('unattended.hours.resumes', { time })]);
+    }
+    case 'pad-wanted':
+      return linesOf('paused', [t('joining.padWanted'), t('joining.padWantedNext')]);
+    case 'members-code':
+      return linesOf('paused', [t('studies.members.waits')]);
+    case 'office-pause':
+      return linesOf('paused', [accountMessages[language].paused, accountMessages[language].pausedNext]);
+    case 'too-few':
+      return shortageWords(withHospitalNames(account, cause.shortage), language);
+    case 'count':
+      return linesOf('onTime', [sayCountStatus(withHospitalNames(account, cause.count), language), ...ending]);
+    case 'awaits-model':
+      return linesOf('onTime', [t('office.validatorWaits')]);
+    case 'testing':
+      return linesOf('onTime', [t('counts.testing'), ...ending]);
+    case 'left':
+      return linesOf(tone, [...usual, ...(study.validates ? [] : sayOwnRows(account, language)), ...ending]);
+    case 'ended':
+      return linesOf(tone, study.validates ? [t('counts.validated'), ...ending] : [...ending, ...usual]);
+    default:
+      return linesOf(tone, usual);
+  }
 }
-
-const isConnected = ({ state, progress }: StudyView): boolean => state === 'running' && progress.link.state === 'open';
 
 export function StudyStatusLine({
   study,
@@ -55,11 +72,5 @@ export function StudyStatusLine({
   readonly study: StudyView;
   readonly action?: ReactNode;
 }): ReactElement {
-  const words = useStudyStatusMessages(study, useNow());
-  const shortage = useCountStatus(study) === null && isConnected(study) && study.progress.waiting?.shortage;
-  return shortage && !awaitsComparison(study) ? (
-    <ShortageLine shortage={withHospitalNames(study.terms, shortage)} action={action} />
-  ) : (
-    <StatusLine {...words} action={action} />
-  );
+  return <StatusLine {...useStudyStatusMessages(study, useNow())} action={action} />;
 }

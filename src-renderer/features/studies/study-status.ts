@@ -1,12 +1,13 @@
-// Computes a study's two-line status: who is doing what, and then since when and what happens next. It is pure and returns i18n keys under
-// `studies.status` with their arguments.
+// Renders a hospital's account as a two-line status: who is doing what, and then since when and what happens next. It is pure and returns
+// i18n keys under `studies.status` with their arguments. study-status-line.tsx words the causes that have their texts elsewhere.
 
 import {
   decodeTerms,
   findingOf,
   hasLearnedNothing,
   hospitalNameIn,
-  needsAllHospitals,
+  type Deadline,
+  type HospitalAccount,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { count, say, seconds, time, type StatusSentence, type StatusValue } from '../home/status-verdict.ts';
@@ -20,14 +21,25 @@ type StudyStatus = {
   readonly second: readonly StatusSentence[];
 };
 
-/** A training process that reports nothing for this long is shown as silent. Steps normally take seconds. */
-const quietMs = 30_000;
-
 const duration = (ms: number): StatusValue => seconds(ms / 1000);
 
-export function studyStatus(study: StudyView, nowMs: number): StudyStatus {
-  const { state, progress, failure } = study;
-  switch (state) {
+const preparedSince = (sinceMs: number, nowMs: number): StatusSentence =>
+  say('preparingSince', { since: time(sinceMs), sofar: duration(nowMs - sinceMs) });
+
+const splitKeys = {
+  'computing-states': 'computingStates',
+  'sending-states': 'sendingStates',
+  'server-training': 'serverTraining',
+} as const;
+
+export function studyStatus(study: StudyView, account: HospitalAccount, nowMs: number): StudyStatus {
+  const { progress, failure } = study;
+  const { cause, deadline, rounds } = account;
+  const { phaseSinceMs, step, steps, lastReportMs } = progress;
+  const since = { since: time(phaseSinceMs), sofar: duration(nowMs - phaseSinceMs) };
+  const place = { round: count(rounds.current), rounds: count(rounds.planned) };
+  const part = { ...place, step: count(step), steps: count(steps) };
+  switch (cause.kind) {
     case 'invited':
       return {
         tone: 'idle',
@@ -40,59 +52,101 @@ export function studyStatus(study: StudyView, nowMs: number): StudyStatus {
         first: say('left'),
         second: [say('leftSince', { since: { kind: 'date', ms: study.leftAtMs ?? nowMs } })],
       };
-    case 'paused':
+    case 'own-pause':
       return {
         tone: 'paused',
         first: say('paused'),
-        second: study.validates ? [] : [say(needsAllHospitals(study.terms) ? 'pausedAll' : 'pausedNext')],
+        second: study.validates ? [] : [say(deadline.kind === 'needs-all' ? 'pausedAll' : 'pausedNext')],
       };
-    case 'finished':
-      return finished(study);
+    case 'ended':
+      return finished(study, account);
+    case 'locked':
+      return { tone: 'paused', first: say('locked'), second: [say('lockedNext')] };
+    case 'refused':
     case 'failed':
-      if (failure?.code === 'vault-locked')
-        return { tone: 'paused', first: say('locked'), second: [say('lockedNext')] };
       return {
         tone: 'broken',
-        first:
-          progress.link.state === 'refused'
-            ? say('refused')
-            : say('failed', { failure: { kind: 'failure', code: failure?.code ?? 'internal' } }),
-        second: [say('failedSince', { since: time(progress.phaseSinceMs) })],
+        first: say(cause.kind, { failure: { kind: 'failure', code: failure?.code ?? 'internal' } }),
+        second: [say('failedSince', { since: time(phaseSinceMs) })],
       };
-    case 'running':
-      break;
+    case 'restarting':
+      return { tone: 'quiet', first: say('restarting'), second: [] };
+    case 'offline':
+      return offline(study, deadline, nowMs);
+    case 'preparing':
+      return { tone: 'preparing', first: say('preparing'), second: [preparedSince(phaseSinceMs, nowMs)] };
+    case 'connecting':
+      return {
+        tone: 'preparing',
+        first: say('checking'),
+        second: [say('connecting', { server: { kind: 'name', name: new URL(study.server).host } })],
+      };
+    case 'work': {
+      const { activity, done = 0, total = 0, sinceMs } = cause.work;
+      const first = say(activity, { done: count(done), total: count(total) });
+      return { tone: 'onTime', first, second: [preparedSince(sinceMs, nowMs)] };
+    }
+    case 'waits':
+      return {
+        tone: 'serverSilent',
+        first: say(cause.others === 0 ? 'waitsFor' : 'waitsForMany', {
+          names: { kind: 'names', names: cause.hospitals.map((id) => hospitalNameIn(account, id)) },
+          others: count(cause.others),
+        }),
+        second: [
+          preparedSince(cause.sinceMs, nowMs),
+          deadline.kind === 'at'
+            ? say('waitsUntil', { deadline: time(deadline.atMs), minimum: count(deadline.minimum) })
+            : say(deadline.kind === 'needs-all' ? 'needsAll' : 'waitsOn'),
+        ],
+      };
+    case 'quiet':
+      return {
+        tone: 'quiet',
+        first: say('quiet', { silent: duration(nowMs - lastReportMs) }),
+        second: [say('quietNext', { heard: time(lastReportMs) })],
+      };
+    case 'training':
+      return {
+        tone: 'onTime',
+        ...(progress.late?.state !== 'slow' && isInTime(progress, nowMs) ? { lead: say('onTime') } : {}),
+        first: steps === 0 ? say('trainingStart', place) : say('training', part),
+        second: [say('trainingSince', since), closing(study, deadline)],
+      };
+    case 'computing-states':
+    case 'sending-states':
+    case 'server-training':
+      return { tone: 'onTime', first: say(splitKeys[cause.kind], part), second: [preparedSince(phaseSinceMs, nowMs)] };
+    case 'waiting-result':
+      return {
+        tone: 'serverSilent',
+        first: say('waitingResult', place),
+        second: [say('waitingResultNext', since), closing(study, deadline)],
+      };
+    default:
+      return {
+        tone: 'serverSilent',
+        first: say('waitingRound'),
+        second: [say('waitingRoundNext', { ...since, done: count(rounds.done), rounds: place.rounds })],
+      };
   }
-  if (!study.isRunning) return { tone: 'quiet', first: say('restarting'), second: [] };
-  if (progress.link.state === 'offline') return offline(study, nowMs);
-  if (progress.phase === 'preparing' && progress.link.state === 'closed')
-    return {
-      tone: 'preparing',
-      first: say('preparing'),
-      second: [preparedSince(progress.phaseSinceMs, nowMs)],
-    };
-  if (progress.link.state !== 'open')
-    return {
-      tone: 'preparing',
-      first: say('checking'),
-      second: [say('connecting', { server: { kind: 'name', name: new URL(study.server).host } })],
-    };
-  return connected(study, nowMs);
 }
 
-const preparedSince = (sinceMs: number, nowMs: number): StatusSentence =>
-  say('preparingSince', { since: time(sinceMs), sofar: duration(nowMs - sinceMs) });
-
-function finished({ progress, terms }: StudyView): StudyStatus {
+/** After an early end, the caller puts the reason before these sentences. */
+function finished({ progress, terms }: StudyView, { state, rounds: { done } }: HospitalAccount): StudyStatus {
   const finding = findingOf({ test: progress.test });
-  const plural = progress.round || terms.rounds;
-  const rounds = count(plural);
   const next = say(decodeTerms(terms).keepsModel ? 'finishedKept' : 'finishedNext');
-  if (finding.kind === 'none')
-    return { tone: 'finished', first: say('finishedPlain', { rounds }, plural), second: [next] };
+  const found = { rounds: count(done), finding: { kind: 'finding', finding } } as const;
+  const detail = say('finishedDetail', { detail: { kind: 'findingDetail', finding } });
+  if (state !== 'finished')
+    return finding.kind === 'none'
+      ? { tone: 'endedEarly', first: next, second: [] }
+      : { tone: 'endedEarly', first: say('tested', found), second: [detail, next] };
+  if (finding.kind === 'none') return { tone: 'finished', first: say('finishedPlain', found, done), second: [next] };
   return {
     tone: hasLearnedNothing(finding) ? 'learnedNothing' : finding.kind === 'few' ? 'idle' : 'finished',
-    first: say('finished', { rounds, finding: { kind: 'finding', finding } }, plural),
-    second: [say('finishedDetail', { detail: { kind: 'findingDetail', finding } }), next],
+    first: say('finished', found, done),
+    second: [detail, next],
   };
 }
 
@@ -102,102 +156,31 @@ function isInTime({ step, steps, phaseSinceMs, deadlineMs }: StudyView['progress
   return nowMs + ((nowMs - phaseSinceMs) / step) * (steps - step) < deadlineMs;
 }
 
-function closing({ progress, terms }: StudyView): StatusSentence {
-  if (needsAllHospitals(terms)) return say('needsAll');
-  if (decodeTerms(terms).mode === 'steps')
-    return terms.deadlineSeconds === null
-      ? say('noStepDeadline')
-      : say(terms.deadlineFactor === undefined ? 'stepDeadline' : 'measuredDeadline', {
-          time: { kind: 'seconds', seconds: terms.deadlineSeconds },
-          minimum: count(terms.minimumHospitals),
-        });
-  return progress.deadlineMs === null
-    ? say('noDeadline')
-    : say('closesAt', { deadline: time(progress.deadlineMs), minimum: count(terms.minimumHospitals) });
+function closing({ terms }: StudyView, deadline: Deadline): StatusSentence {
+  switch (deadline.kind) {
+    case 'needs-all':
+      return say('needsAll');
+    case 'none':
+      return say(decodeTerms(terms).mode === 'steps' ? 'noStepDeadline' : 'noDeadline');
+    case 'at':
+      return say('closesAt', { deadline: time(deadline.atMs), minimum: count(deadline.minimum) });
+    case 'each-step':
+      return say(deadline.isMeasured ? 'measuredDeadline' : 'stepDeadline', {
+        time: seconds(deadline.seconds),
+        minimum: count(deadline.minimum),
+      });
+  }
 }
 
-function offline({ progress, terms }: StudyView, nowMs: number): StudyStatus {
-  const { link, deadlineMs, round } = progress;
+function offline({ progress: { link, round } }: StudyView, deadline: Deadline, nowMs: number): StudyStatus {
   return {
     tone: 'offline',
     first: link.failure?.code === 'proxy-login' ? say('proxyLogin') : say('offline', { since: time(link.sinceMs) }),
     second: [
       ...(link.retryAtMs === null ? [] : [say('offlineRetry', { retry: duration(link.retryAtMs - nowMs) })]),
-      ...(deadlineMs === null || needsAllHospitals(terms)
-        ? []
-        : [say('offlineDeadline', { deadline: time(deadlineMs), round: count(round) })]),
+      ...(deadline.kind === 'at'
+        ? [say('offlineDeadline', { deadline: time(deadline.atMs), round: count(round) })]
+        : []),
     ],
-  };
-}
-
-function connected(study: StudyView, nowMs: number): StudyStatus {
-  const { progress, terms } = study;
-  const { phase, phaseSinceMs, round, step, steps, lastReportMs, waiting, work } = progress;
-  if (work !== undefined)
-    return {
-      tone: 'onTime',
-      first: say(work.activity, { done: count(work.done ?? 0), total: count(work.total ?? 0) }),
-      second: [preparedSince(work.sinceMs, nowMs)],
-    };
-  const since = { since: time(phaseSinceMs), sofar: duration(nowMs - phaseSinceMs) };
-  const place = { round: count(round), rounds: count(terms.rounds) };
-  if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states') {
-    const { hospitals: names, others, sinceMs, deadlineMs } = waiting;
-    const minimum = count(terms.minimumHospitals);
-    return {
-      tone: 'serverSilent',
-      first: say(others === 0 ? 'waitsFor' : 'waitsForMany', {
-        names: { kind: 'names', names: names.map((id) => hospitalNameIn(terms, id)) },
-        others: count(others),
-      }),
-      second: [
-        preparedSince(sinceMs, nowMs),
-        needsAllHospitals(terms)
-          ? say('needsAll')
-          : deadlineMs === null
-            ? say('waitsOn')
-            : say('waitsUntil', { deadline: time(deadlineMs), minimum }),
-      ],
-    };
-  }
-  if (phase === 'training') {
-    if (nowMs - lastReportMs > quietMs)
-      return {
-        tone: 'quiet',
-        first: say('quiet', { silent: duration(nowMs - lastReportMs) }),
-        second: [say('quietNext', { heard: time(lastReportMs) })],
-      };
-    return {
-      tone: 'onTime',
-      ...(progress.late?.state !== 'slow' && isInTime(progress, nowMs) ? { lead: say('onTime') } : {}),
-      first:
-        steps === 0
-          ? say('trainingStart', place)
-          : say('training', { ...place, step: count(step), steps: count(steps) }),
-      second: [say('trainingSince', since), closing(study)],
-    };
-  }
-  const ofSplit = {
-    'computing-states': 'computingStates',
-    'sending-states': 'sendingStates',
-    'server-training': 'serverTraining',
-  };
-  if (phase === 'computing-states' || phase === 'sending-states' || phase === 'server-training')
-    return {
-      tone: 'onTime',
-      first: say(ofSplit[phase], { ...place, step: count(step), steps: count(steps) }),
-      second: [preparedSince(phaseSinceMs, nowMs)],
-    };
-  if (phase === 'waiting-result')
-    return {
-      tone: 'serverSilent',
-      first: say('waitingResult', place),
-      second: [say('waitingResultNext', since), closing(study)],
-    };
-  const done = progress.rounds.filter(({ hospitals }) => hospitals !== null).length;
-  return {
-    tone: 'serverSilent',
-    first: say('waitingRound'),
-    second: [say('waitingRoundNext', { ...since, done: count(done), rounds: count(terms.rounds) })],
   };
 }

@@ -4,17 +4,17 @@ import type { ReactElement } from 'react';
 import { Tag, type TagTone } from '../../components/tag.tsx';
 import type { StudyRoles } from '../../app/study-roles.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { isLocked, officeState } from '../office/office-status.ts';
-import { leadingOffice } from '../study-page/next-steps.ts';
+import { leadingAccount } from '../study-page/next-steps.ts';
 
 /** Returns the i18n key of the study's state. */
 export function stateKey(roles: StudyRoles) {
-  const office = leadingOffice(roles);
-  if (office === null && roles.study?.state === 'paused' && roles.study.isElsewhere)
-    return 'unattended.elsewhere.tag' as const;
-  if (office === null && roles.study !== null) return `studies.states.${roles.study.state}` as const;
-  const state = office === null ? 'connecting' : isLocked(office) ? 'locked' : officeState(office);
-  return `office.states.${state === 'connected' ? 'connecting' : state}` as const;
+  const { party, state, cause } = leadingAccount(roles) ?? ({ party: 'office', state: 'connecting' } as const);
+  if (cause?.kind === 'elsewhere') return 'unattended.elsewhere.tag' as const;
+  if (state === 'blocked' || state === 'ended-early' || state === 'cancelled') return `office.states.${state}` as const;
+  if (state === 'invited' || state === 'left') return `studies.states.${state}` as const;
+  if (party === 'hospital')
+    return `studies.states.${state === 'paused' || state === 'failed' || state === 'finished' ? state : 'running'}` as const;
+  return `office.states.${cause?.kind === 'locked' ? 'locked' : cause?.kind === 'disconnected' ? 'stopped' : state}` as const;
 }
 
 const tones: Readonly<Partial<Record<ReturnType<typeof stateKey>, TagTone>>> = {
@@ -25,6 +25,8 @@ const tones: Readonly<Partial<Record<ReturnType<typeof stateKey>, TagTone>>> = {
   'office.states.offline': 'caution',
   'office.states.stopped': 'caution',
   'office.states.paused': 'caution',
+  'office.states.blocked': 'caution',
+  'office.states.ended-early': 'caution',
   'office.states.failed': 'danger',
 };
 

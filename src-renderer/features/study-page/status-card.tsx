@@ -1,7 +1,7 @@
 // A study's one status: its pooled result, or what is happening and, if the study is waiting for this user, the button for the next step.
 
 import type { ReactElement } from 'react';
-import { decodeTerms, describeCount, sayKept, withHospitalNames } from '../../../src-main/contract/index.ts';
+import { decodeTerms, describeCount, sayEnding, sayKept, withHospitalNames } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { StatusLine } from '../../components/status-line.tsx';
 import { go } from '../../app/places.ts';
@@ -12,7 +12,7 @@ import { save } from '../office/office-commands.ts';
 import { OfficeStatusLine } from '../office/office-status-line.tsx';
 import { StudyStatusLine } from '../studies/study-status-line.tsx';
 import { headlineCount } from './main-result.ts';
-import { leadingOffice, nextSteps } from './next-steps.ts';
+import { hospitalAccount, leadingAccount, leadingOffice, nextSteps } from './next-steps.ts';
 import { StudyProblem } from './study-problem.tsx';
 import { takeStep } from './take-step.ts';
 
@@ -27,8 +27,11 @@ export function StatusCard({ roles }: { readonly roles: StudyRoles }): ReactElem
   const outcome = roles.office?.view?.fineTuning ? roles.office.view : study?.progress.test;
   const kept = sayKept(outcome?.fineTuning, language, outcome?.keptRound);
   const office = leadingOffice(roles);
-  const isLocked = study?.state === 'failed' && study.failure?.code === 'vault-locked';
-  const problem = study?.state === 'failed' && !isLocked ? study : null;
+  const account = leadingAccount(roles);
+  const [ending] = account === null ? [] : sayEnding(account, language);
+  const own = study && hospitalAccount(study);
+  const isLocked = own?.cause.kind === 'locked';
+  const problem = own?.next === 'failed' ? study : null;
   // The forms to unlock the vault and to confirm the members' code are on this page, so those steps need no button.
   const steps = nextSteps(roles, Date.now()).filter(({ kind }) => kind !== 'unlock' && kind !== 'compare');
   const step = steps.find(({ id }) => office === null || id === office.id);
@@ -44,9 +47,9 @@ export function StatusCard({ roles }: { readonly roles: StudyRoles }): ReactElem
     <>
       {result ? (
         <StatusLine
-          tone={result.doubt ? doubtTones[result.doubt.kind] : 'finished'}
+          tone={result.doubt ? doubtTones[result.doubt.kind] : ending === undefined ? 'finished' : 'endedEarly'}
           firstLine={result.headline}
-          secondLine={[result.doubt?.text ?? [], kept].flat().join(' ') || undefined}
+          secondLine={[ending ?? [], result.doubt?.text ?? [], kept].flat().join(' ') || undefined}
           action={action}
         />
       ) : office === null ? (

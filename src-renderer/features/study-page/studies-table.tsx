@@ -7,10 +7,10 @@ import { Tag } from '../../components/tag.tsx';
 import { go } from '../../app/places.ts';
 import { hospitalNameOf, type StudyRoles } from '../../app/study-roles.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { roundsDone } from '../studies/study-numbers.ts';
 import { stateKey, StudyTag } from '../studies/study-tag.tsx';
 import { UnattestedTag } from '../studies/unattested.tsx';
-import { nextSteps } from './next-steps.ts';
+import { officeAccount } from '../office/office-status.ts';
+import { hospitalAccount, nextSteps } from './next-steps.ts';
 
 const keyOf = ({ id }: StudyRoles): string => id;
 
@@ -73,10 +73,10 @@ export function StudiesTable({ studies }: { readonly studies: readonly StudyRole
       align: 'end',
       cell: ({ study, office, terms }) => {
         if (office === null && study?.validates) return t('counts.validates');
-        const done = office?.view?.completed.length ?? (study && roundsDone(study));
-        if (done === null || terms === null) return '';
-        const rounds = format.count(office?.view?.rounds ?? terms.rounds);
-        return <span className="num">{t('studies.roundsOf', { done: format.count(done), rounds })}</span>;
+        const account = office?.view ? officeAccount(office) : study && hospitalAccount(study);
+        if (account === null || terms === null) return '';
+        const [done, rounds] = [format.count(account.rounds.done), format.count(account.rounds.planned)];
+        return <span className="num">{t('studies.roundsOf', { done, rounds })}</span>;
       },
     },
   ];

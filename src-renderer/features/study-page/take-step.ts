@@ -21,7 +21,7 @@ export async function takeStep({ kind, id }: StudyStep): Promise<void> {
     case 'start':
       return await attempt(api.office.order({ id, wish: { kind: 'resume' } }));
     case 'resumeAll':
-      return await give(id, { kind: 'resume' });
+      return void (await give(id, { kind: 'resume' }));
     case 'send':
       return await save(id, 'send');
     case 'shortage':
@@ -30,6 +30,7 @@ export async function takeStep({ kind, id }: StudyStep): Promise<void> {
     case 'compare':
     case 'failed':
     case 'officeFailed':
+    case 'officeLocked':
       return go({ kind: 'study', id, tab: 'progress' });
   }
 }

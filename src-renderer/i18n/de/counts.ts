@@ -5,11 +5,6 @@ import type { Texts } from '../texts.ts';
 
 export const counts: Texts<typeof english> = {
   begin: 'Training starten',
-  callOff: 'Studie absagen …',
-  callOffTitle: 'Die Studie absagen?',
-  callOffText:
-    'Es wird kein Modell trainiert, und die Krankenhäuser werden benachrichtigt. Das lässt sich nicht rückgängig machen.',
-  callOffConfirm: 'Studie absagen',
   yours: 'Die Fallzahlen liegen vor. Die Krankenhäuser warten auf Ihre Entscheidung.',
   testing: 'Das Modell wird mit den Daten dieses Krankenhauses getestet.',
   validated: 'Das Modell wurde mit den Daten dieses Krankenhauses validiert.',

@@ -18,11 +18,13 @@ export const office: Texts<typeof english> = {
     stopped: 'Getrennt',
     failed: 'Unterbrochen',
     locked: 'Gesperrt',
-    over: 'Beendet',
     waiting: 'Nicht begonnen',
     running: 'Läuft',
     paused: 'Angehalten',
+    blocked: 'Kann nicht weitergehen',
     finished: 'Beendet',
+    'ended-early': 'Vorzeitig beendet',
+    cancelled: 'Abgesagt',
   },
   missing: 'Öffnen Sie die Einladung oder den Ordner der Studie erneut.',
   validatorWaits: 'Dieses Krankenhaus testet das Modell, sobald der Server es bereitstellt.',
@@ -78,12 +80,13 @@ export const office: Texts<typeof english> = {
     end: 'Die Studie ist beendet.',
     wait: 'Die Frist wurde geändert.',
     without: 'Die Studie läuft ohne {{hospital}} weiter, bis das Krankenhaus wieder verbunden ist.',
-    free: '{{hospital}} kann jetzt mit einem neuen Computer beitreten. Senden Sie eine neue Einladung.',
+    free: '{{hospital}} kann jetzt mit einem neuen Computer beitreten. Senden Sie ihm die neue Einladung.',
     policy: 'Die Krankenhäuser erhalten die neue Richtlinie vom Server.',
   },
   end: {
     title: 'Die Studie jetzt beenden?',
-    text: 'Das Modell aus Runde {{round}} wird zum Ergebnis, nach weniger Runden als in den Bedingungen vorgesehen. Das lässt sich nicht rückgängig machen.',
+    button: 'Studie beenden …',
+    text: 'Die Krankenhäuser werden benachrichtigt. Das lässt sich nicht rückgängig machen.',
     confirm: 'Studie beenden',
   },
   wait: {
@@ -97,6 +100,7 @@ export const office: Texts<typeof english> = {
   hospitals: {
     states: {
       invited: 'Noch nicht beigetreten',
+      reset: 'Braucht seine neue Einladung',
       excused: 'Bis zur Rückkehr übersprungen',
       left: 'Ausgetreten',
       away: 'Nicht verbunden',
@@ -110,14 +114,12 @@ export const office: Texts<typeof english> = {
     validates: 'testet nur das fertige Modell',
     actions: 'Aktionen für {{hospital}}',
     without: 'Ohne dieses Krankenhaus fortfahren',
-    needed: {
-      training:
-        'Die Studie kann ohne {{hospital}} nicht fortfahren, weil ihre Bedingungen jedes Krankenhaus verlangen.',
-      results:
-        'Die Testergebnisse lassen sich ohne {{hospital}} nicht summieren. Um ohne sie abzuschließen, ändern Sie die Frist.',
-    },
     invite: 'Neue Einladung',
-    free: 'Für neuen Computer zurücksetzen',
+    free: 'Für neuen Computer zurücksetzen …',
+    freeTitle: '{{hospital}} für einen neuen Computer zurücksetzen?',
+    freeText:
+      '{{hospital}} ist ausgesperrt, bis es eine neue Einladung öffnet, denn sein Computer und seine früheren Einladungen werden nicht mehr akzeptiert. Cloister erstellt diese Einladung jetzt, und Sie müssen sie senden.',
+    freeConfirm: 'Zurücksetzen und Einladung speichern …',
   },
   add: {
     title: 'Ein weiteres Krankenhaus einladen',

@@ -315,6 +315,7 @@ export const studies: Texts<typeof english> = {
     restarting: 'Der Trainingsprozess wurde beendet und wird neu gestartet.',
     finished_one: 'Nach {{rounds}} Runde abgeschlossen und mit den Daten dieses Krankenhauses getestet. {{finding}}',
     finished_other: 'Nach {{rounds}} Runden abgeschlossen und mit den Daten dieses Krankenhauses getestet. {{finding}}',
+    tested: 'Das Modell wurde mit den Daten dieses Krankenhauses getestet. {{finding}}',
     finishedPlain_one: 'Nach {{rounds}} Runde abgeschlossen.',
     finishedPlain_other: 'Nach {{rounds}} Runden abgeschlossen.',
     finishedNext: 'Das gemeinsam trainierte Modell ist auf diesem Computer gespeichert.',
@@ -356,16 +357,11 @@ export const studies: Texts<typeof english> = {
     nowText:
       'Es werden keine Daten mehr gesendet, und spätere Runden verwenden die Zeilen dieses Krankenhauses nicht. Ein laufender Schritt wird noch abgeschlossen.',
     stays: 'Was sich nicht rückgängig machen lässt',
-    staysText_one:
-      'Das gemeinsame Modell von {{rounds}} Runde wurde bereits mit Ihren Zeilen trainiert. Der Austritt macht das nicht rückgängig.',
-    staysText_other:
-      'Die gemeinsamen Modelle von {{rounds}} Runden wurden bereits mit Ihren Zeilen trainiert. Der Austritt macht das nicht rückgängig.',
-    staysNone:
-      'Keine abgeschlossene Runde hat Ihre Zeilen verwendet; es wurde also kein gemeinsames Modell mit ihnen trainiert.',
+    staysText: 'Der Austritt macht das nicht rückgängig.',
     law: 'Frühere Verarbeitung bleibt rechtmäßig (Art. 7 Abs. 3 DSGVO).',
     server: 'Der Server wird benachrichtigt',
     serverText:
-      'Der Server löscht den Beitrag dieses Krankenhauses zur aktuellen Runde und wartet nicht mehr auf dieses Krankenhaus.',
+      'Der Server wartet nicht mehr auf dieses Krankenhaus und löscht, was noch in keiner Summe und keinem Modell enthalten ist.',
     told: 'Der Server wurde am {{time}} benachrichtigt und wartet nicht mehr auf dieses Krankenhaus.',
     telling: 'Cloister benachrichtigt den Server und versucht es automatisch erneut, falls er nicht erreichbar ist.',
     notTold:

@@ -30,6 +30,11 @@ export const waiting: Texts<typeof english> = {
     button: 'Problem anzeigen',
     short: 'Sie: Problem beheben',
   },
+  officeLocked: {
+    text: 'Entsperren Sie den Schlüssel der Studienleitung, um die Studie zu verfolgen.',
+    button: 'Entsperren …',
+    short: 'Sie: Schlüssel entsperren',
+  },
   reconnect: {
     text: 'Sie haben die Verbindung getrennt; dieser Computer erhält weder Status noch Ergebnisse.',
     button: 'Erneut verbinden',

@@ -2,10 +2,6 @@
 
 export const counts = {
   begin: 'Start training',
-  callOff: 'End study…',
-  callOffTitle: 'End the study without training?',
-  callOffText: 'No model will be trained, and the hospitals will be notified. This cannot be undone.',
-  callOffConfirm: 'End study',
   yours: 'The feasibility counts are ready. The hospitals are waiting for your decision.',
   testing: 'Testing the model on this hospital’s data.',
   validated: 'The model was validated on this hospital’s data.',

@@ -17,11 +17,13 @@ export const office = defineTexts({
     stopped: 'Disconnected',
     failed: 'Stalled',
     locked: 'Locked',
-    over: 'Ended',
     waiting: 'Not started',
     running: 'Running',
     paused: 'Paused',
+    blocked: 'Cannot continue',
     finished: 'Ended',
+    'ended-early': 'Ended early',
+    cancelled: 'Cancelled',
   },
   missing: 'Open the study’s invitation or folder again.',
   validatorWaits: 'This hospital tests the model as soon as the server provides it.',
@@ -75,12 +77,13 @@ export const office = defineTexts({
     end: 'The study has ended.',
     wait: 'The deadline has been changed.',
     without: 'The study continues without {{hospital}} until that hospital reconnects.',
-    free: '{{hospital}} can now join from a new computer. Send a new invitation.',
+    free: '{{hospital}} can now join from a new computer. Send it the new invitation.',
     policy: 'Hospitals will receive the new policy from the server.',
   },
   end: {
     title: 'End the study now?',
-    text: 'The model of round {{round}} becomes the result, after fewer rounds than the terms specify. This cannot be undone.',
+    button: 'End study…',
+    text: 'The hospitals will be notified. This cannot be undone.',
     confirm: 'End study',
   },
   wait: {
@@ -94,6 +97,7 @@ export const office = defineTexts({
   hospitals: {
     states: {
       invited: 'Not joined yet',
+      reset: 'Needs its new invitation',
       excused: 'Skipped until it reconnects',
       left: 'Left the study',
       away: 'Not connected',
@@ -107,12 +111,12 @@ export const office = defineTexts({
     validates: 'tests the final model only',
     actions: 'Actions for {{hospital}}',
     without: 'Continue without this hospital',
-    needed: {
-      training: 'The study cannot continue without {{hospital}}, because its terms require every hospital.',
-      results: 'The test results cannot be added up without {{hospital}}. To finish without them, change the deadline.',
-    },
     invite: 'New invitation',
-    free: 'Reset for a new computer',
+    free: 'Reset for a new computer…',
+    freeTitle: 'Reset {{hospital}} for a new computer?',
+    freeText:
+      '{{hospital}} is locked out until it opens a new invitation, because its computer and its earlier invitations are no longer accepted. Cloister creates that invitation now, and you must send it.',
+    freeConfirm: 'Reset and save invitation…',
   },
   add: {
     title: 'Invite another hospital',

@@ -301,6 +301,7 @@ export const studies = defineTexts({
     restarting: 'The training process stopped and is restarting.',
     finished_one: 'Finished after {{rounds}} round and tested on this hospital’s data. {{finding}}',
     finished_other: 'Finished after {{rounds}} rounds and tested on this hospital’s data. {{finding}}',
+    tested: 'The model was tested on this hospital’s data. {{finding}}',
     finishedPlain_one: 'Finished after {{rounds}} round.',
     finishedPlain_other: 'Finished after {{rounds}} rounds.',
     finishedNext: 'The jointly trained model is saved on this computer.',
@@ -342,15 +343,11 @@ export const studies = defineTexts({
     nowText:
       'No more data is sent, and later rounds do not use this hospital’s rows. A step that is in progress finishes first.',
     stays: 'What cannot be undone',
-    staysText_one:
-      'The combined model of {{rounds}} round was already trained on your rows. Leaving does not undo this.',
-    staysText_other:
-      'The combined models of {{rounds}} rounds were already trained on your rows. Leaving does not undo this.',
-    staysNone: 'No completed round used your rows, so no combined model was trained on them.',
+    staysText: 'Leaving does not undo this.',
     law: 'Earlier processing remains lawful (GDPR Art. 7(3)).',
     server: 'The server is notified',
     serverText:
-      'The server erases this hospital’s contribution to the current round and stops waiting for this hospital.',
+      'The server stops waiting for this hospital, and erases what it has not yet added to a sum or to the model.',
     told: 'The server was notified on {{time}} and no longer waits for this hospital.',
     telling: 'Cloister is notifying the server, and retries automatically if the server cannot be reached.',
     notTold:

@@ -17,6 +17,11 @@ export const waiting = defineTexts({
     button: 'View problem',
     short: 'You: resolve a problem',
   },
+  officeLocked: {
+    text: 'Unlock the study office’s key to follow the study.',
+    button: 'Unlock…',
+    short: 'You: unlock the key',
+  },
   reconnect: {
     text: 'You disconnected, so this computer receives no status or results.',
     button: 'Reconnect',

@@ -114,7 +114,6 @@ it('pauses, resumes, and ends a study early with the last complete round', async
   const terms = toyTerms({ rounds: 9 });
   const server = openedToyServer(temporaryFolder(), { terms });
   const link = await officeAt(server, terms);
-  await expect(link.order({ kind: 'end' })).rejects.toEqual(refusalOf('option-invalid', /No round is complete yet/));
   expect((await link.order({ kind: 'pause' })).state).toBe('paused');
   const ends = joined(() => server, terms, ['ash', 'birch']);
   await expect.poll(() => server.facts().contributed).toBe(2);

@@ -14,6 +14,7 @@ import {
   roundsDone,
   studyLines,
 } from '../../../src-renderer/features/studies/study-numbers.ts';
+import { hospitalAccount } from '../../../src-renderer/features/study-page/next-steps.ts';
 import {
   checkIds,
   factLines,
@@ -36,7 +37,7 @@ import { unattested } from '../../support/screens/unattested-scenarios.ts';
 
 const nowMs = Date.UTC(2026, 10, 27, 9, 30);
 const statusOf = (study: StudyView) => {
-  const { tone, first, second } = studyStatus(study, nowMs);
+  const { tone, first, second } = studyStatus(study, hospitalAccount(study, nowMs), nowMs);
   return [tone, first.key, ...second.map(({ key }) => key)];
 };
 const during = (change: Partial<StudyView['progress']>): StudyView => {
@@ -100,7 +101,7 @@ describe('the status of a study', () => {
     ['left', { ...studyView(), state: 'left', leftAtMs: nowMs }, ['idle', 'left', 'leftSince']],
   ])('is described for a study that is %s, with a text for each part', (_, study, keys) => {
     expect(statusOf(study)).toEqual(keys);
-    const { first, second } = studyStatus(study, nowMs);
+    const { first, second } = studyStatus(study, hospitalAccount(study, nowMs), nowMs);
     const words: Readonly<Record<string, string>> = en.studies.status;
     for (const { key, values, plural } of [first, ...second]) {
       const text = words[plural === undefined ? key : `${key}_other`];
@@ -208,5 +209,8 @@ it('names the hospitals that the server is waiting for, however long this hospit
   const study = during({ phase: 'training', lastReportMs: nowMs - 127_000, waiting });
   expect(statusOf(study)).toEqual(['serverSilent', 'waitsFor', 'preparingSince', 'waitsUntil']);
   for (const one of [study, studyView()]) expect(statusOf(unattested(one)).at(-1)).toBe('needsAll');
-  expect(studyStatus(study, nowMs).first.values['names']).toEqual({ kind: 'names', names: ['cedar'] });
+  expect(studyStatus(study, hospitalAccount(study, nowMs), nowMs).first.values['names']).toEqual({
+    kind: 'names',
+    names: ['cedar'],
+  });
 });

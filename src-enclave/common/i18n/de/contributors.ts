@@ -80,5 +80,7 @@ export const contributors = {
     away_other: '{{names, list}} sind offline und können sich wieder verbinden',
     remedy:
       'Die Studienleitung kann ein weiteres Krankenhaus einladen, wenn die Bedingungen es erlauben, oder die Studie beenden',
+    inviteOrEnd: 'Die Studienleitung kann ein weiteres Krankenhaus einladen oder die Studie beenden',
+    end: 'Die Bedingungen erlauben kein weiteres Krankenhaus, aber die Studienleitung kann die Studie beenden',
   },
 } as const;

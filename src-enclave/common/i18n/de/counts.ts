@@ -40,6 +40,8 @@ export const counts = {
   later: 'Das Modell wird nach dem Training getestet.',
   held: 'Das Training beginnt, sobald die Studienleitung es startet.',
   calledOff: 'Die Studienleitung hat die Studie abgesagt. Es wurde nichts trainiert.',
+  departed:
+    'Keine Ergebnisse: Nach dem Austritt von {{names, list}} blieben zu wenige Krankenhäuser für die sichere Aggregation.',
   tooFew: 'Keine Ergebnisse: Für die sichere Aggregation haben zu wenige Krankenhäuser Zahlen beigetragen.',
   done: 'Der Server hat die Zahlen der Krankenhäuser addiert.',
   until: 'Am {{time}} wird die Studie ohne die fehlenden Krankenhäuser fortgesetzt.',

@@ -1,7 +1,9 @@
 // Assembles the German message catalogue. Its type makes the compiler report any key of the English catalogue that is missing.
 
 import type { Catalogue } from '../en/index.ts';
+import { account } from './account.ts';
 import { aggregation } from './aggregation.ts';
+import { endings } from './endings.ts';
 import { noise } from './noise.ts';
 import { adapters, options, values } from './options.ts';
 import { hours } from './hours.ts';
@@ -50,6 +52,7 @@ type Texts<Part> = {
 };
 
 export const de: Texts<Catalogue> = {
+  account,
   adapters,
   aggregation,
   calibration,
@@ -68,6 +71,7 @@ export const de: Texts<Catalogue> = {
   sampleTitles,
   schedule,
   encodings,
+  endings,
   finding,
   forms,
   hours,

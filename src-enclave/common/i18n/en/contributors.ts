@@ -77,5 +77,7 @@ export const contributors = {
     away_one: '{{names, list}} is offline and can reconnect',
     away_other: '{{names, list}} are offline and can reconnect',
     remedy: 'The study office can invite another hospital if the terms allow that, or end the study',
+    inviteOrEnd: 'The study office can invite another hospital, or end the study',
+    end: 'The terms allow no other hospital, but the study office can end the study',
   },
 } as const;

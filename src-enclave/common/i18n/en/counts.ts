@@ -41,6 +41,7 @@ export const counts = {
   later: 'The model will be tested after training.',
   held: 'Waiting for the study office to start training.',
   calledOff: 'The study office has cancelled the study. Nothing was trained.',
+  departed: 'No results: after {{names, list}} left the study, too few hospitals remained for secure aggregation.',
   tooFew: 'No results: too few hospitals contributed counts for secure aggregation.',
   done: 'The server has added up the hospitals’ counts.',
   until: 'The study continues without the missing hospitals on {{time}}.',

@@ -1,6 +1,8 @@
 // The English message catalogue for text that the terminal, the app and the report share. ../sentence.ts describes the syntax.
 
+import { account } from './account.ts';
 import { aggregation } from './aggregation.ts';
+import { endings } from './endings.ts';
 import { noise } from './noise.ts';
 import { adapters, options, values } from './options.ts';
 import { hours } from './hours.ts';
@@ -43,6 +45,7 @@ import { warningNotes } from './warning-notes.ts';
 import { additions, revisionNotes } from './additions.ts';
 
 export const en = {
+  account,
   adapters,
   aggregation,
   calibration,
@@ -61,6 +64,7 @@ export const en = {
   sampleTitles,
   schedule,
   encodings,
+  endings,
   finding,
   forms,
   hours,

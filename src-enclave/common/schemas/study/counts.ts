@@ -78,6 +78,8 @@ export const countViewSchema = z.object({
   deadline: z.iso.datetime().nullable(),
   /** The hospitals that are in the sum. */
   hospitals: names,
+  /** Present if there is no sum because these hospitals had left the study. */
+  left: names.optional(),
   feasibility: feasibilitySchema.optional(),
   /** For the feasibility counts: the study office's decision on whether to train. */
   training: z.enum(['held', 'begun', 'called-off']).optional(),
@@ -88,11 +90,12 @@ export const countViewSchema = z.object({
 export type CountView = z.infer<typeof countViewSchema>;
 
 /** Returns a sentence on the status of a count, without any figures. */
-export function countStatus({ topic, state, awaited, training }: CountView): Sentence {
+export function countStatus({ topic, state, awaited, training, left }: CountView): Sentence {
   if (training === 'called-off') return sentence('counts.calledOff');
   if (state === 'open')
     return sentence(awaited.length === 0 ? 'counts.adding' : `counts.waits.${topic}`, { names: awaited });
   if (training === 'held') return sentence('counts.held');
+  if (state === 'too-few' && left !== undefined) return sentence('counts.departed', { names: left });
   return sentence(state === 'later' || state === 'done' ? `counts.${state}` : 'counts.tooFew');
 }
 

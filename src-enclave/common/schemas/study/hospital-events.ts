@@ -14,6 +14,7 @@ import {
   stepNumbers,
 } from '../results/run-events.ts';
 import { privacySpendSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
+import { standingSchema } from './standing.ts';
 import { waitNoteSchema } from './study.ts';
 import { countTopics } from './count-terms.ts';
 import { countViewSchema } from './counts.ts';
@@ -130,7 +131,10 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('status'), message: z.string() }),
   /** Says whom the study is waiting for. It is sent during the wait, and not stored. */
   waitNoteSchema.extend({ kind: z.literal('waiting') }),
-  z.object({ kind: z.literal('left') }),
+  /** The study has been paused or resumed, has lost or gained a hospital, or has ended early. */
+  z.object({ kind: z.literal('standing'), standing: standingSchema }),
+  /** The server has recorded that this hospital left, and has said what the study did with its rows. */
+  z.object({ kind: z.literal('left'), participation, standing: standingSchema.optional() }),
   /** The study has finished. `folder` holds the adapter, and is null if the server keeps the model. */
   z.object({
     kind: z.literal('finished'),

@@ -7,6 +7,7 @@ import { countViewSchema } from './counts.ts';
 import { latenessSchema } from './lateness.ts';
 import { padShortageSchema } from './pad-use.ts';
 import { shortageSchema } from './shortage.ts';
+import { earlyEndSchema } from './standing.ts';
 import { progressNoteSchema, termsSchema } from './study.ts';
 import { fineTuningSchema, keptRoundSchema } from '../results/kept-model.ts';
 import { stageRecordSchema } from '../results/stage-record.ts';
@@ -27,7 +28,7 @@ export const officeOrderSchema = z.discriminatedUnion('kind', [
   /** Pauses the study. Work in progress is finished, but nothing new starts. */
   z.strictObject({ kind: z.literal('pause') }),
   z.strictObject({ kind: z.literal('resume') }),
-  /** Ends the study, with the last completed round as its result. */
+  /** Ends the study, with the best model so far as its result. A study that has no model yet is cancelled. */
   z.strictObject({ kind: z.literal('end') }),
   /**
    * Unbinds a hospital from its enrolled computer, so that it can join from a new one or rejoin. Its earlier invitations become invalid.
@@ -65,6 +66,8 @@ const officeHospitalSchema = z.object({
   validates: z.literal(true).optional(),
   /** Present if the hospital needs a pad book. */
   pad: padShortageSchema.optional(),
+  /** Present while the hospital has not joined again after a reset. The server refuses invitations that were issued until then. */
+  resetAt: time.optional(),
   lastHeard: time.nullable(),
   progress: progressNoteSchema.nullable(),
 });
@@ -92,6 +95,10 @@ export const officeViewSchema = z.object({
   minimum: z.int().positive(),
   /** Present if the study has too few hospitals to continue. */
   shortage: shortageSchema.optional(),
+  /** Present if the study has ended before its last round was complete. Earlier releases did not report it. */
+  earlyEnd: earlyEndSchema.optional(),
+  /** True if there is a model that the study could end with. Earlier releases did not report it. */
+  hasModel: z.boolean().optional(),
   policy: z.object({ version: count, validUntil: z.string() }).nullable(),
   /** Why the server cannot save its state, and since when. Null if it can. */
   trouble: z.object({ code: z.string(), since: time }).nullable(),
@@ -110,7 +117,11 @@ export const officeViewSchema = z.object({
 export type OfficeView = z.infer<typeof officeViewSchema>;
 
 /** Returns the state to show for a hospital. It is `done` if the hospital has disconnected and the study needs nothing more from it. */
-export function shownStateOf({ state, isAwaited }: Pick<OfficeHospital, 'state' | 'isAwaited'>, view: OfficeView) {
+export function shownStateOf(
+  { state, isAwaited, resetAt }: Pick<OfficeHospital, 'state' | 'isAwaited' | 'resetAt'>,
+  view: OfficeView,
+) {
+  if (resetAt !== undefined) return 'reset';
   return state === 'away' && view.state === 'finished' && !isAwaited ? 'done' : state;
 }
 

@@ -14,6 +14,8 @@ export const shortageSchema = z.object({
   left: names,
   /** The hospitals that missed a deadline, never joined or were excused by the study office. They can come back. */
   away: names,
+  /** True if the terms let the study office invite another hospital. A coordinator does not know that. */
+  mayInvite: z.boolean().optional(),
 });
 export type Shortage = z.infer<typeof shortageSchema>;
 
@@ -21,13 +23,20 @@ export const leftSentence = (left: readonly string[]): Sentence =>
   sentence('contributors.shortage.left', { names: left, count: left.length });
 
 /** Returns the problem, and then its causes and remedies. Neither ends with a full stop. */
-export function shortageSentences({ minimum, available, left, away }: Shortage): readonly [Sentence, Sentence] {
+export function shortageSentences({
+  minimum,
+  available,
+  left,
+  away,
+  mayInvite,
+}: Shortage): readonly [Sentence, Sentence] {
+  const remedy = mayInvite === undefined ? 'remedy' : mayInvite ? 'inviteOrEnd' : 'end';
   return [
     sentence('contributors.shortage.needs', { minimum, available }),
     sentences(
       left.length > 0 && leftSentence(left),
       away.length > 0 && sentence('contributors.shortage.away', { names: away, count: away.length }),
-      sentence('contributors.shortage.remedy'),
+      sentence(`contributors.shortage.${remedy}`),
     ),
   ];
 }

@@ -67,7 +67,9 @@ export function withEvent(progress: StudyProgress, timed: TimedEvent, isLive: bo
  */
 function outlasts({ activity }: NonNullable<StudyProgress['work']>, event: HospitalEvent): boolean {
   if (event.kind === 'waiting') return event.hospitals.length === 0 || activity === 'validating';
-  return event.kind === 'verified' ? event.isAgain : ['working', 'alone-step', 'warning'].includes(event.kind);
+  return event.kind === 'verified'
+    ? event.isAgain
+    : ['working', 'alone-step', 'warning', 'standing'].includes(event.kind);
 }
 
 function withRound(progress: StudyProgress, round: number, change: Partial<StudyRound>): StudyProgress {
@@ -99,6 +101,22 @@ function withParticipation(progress: StudyProgress, participation: StudyProgress
   return { ...progress, participation, rounds };
 }
 
+function withSent(progress: StudyProgress, round: number, step = 0): StudyProgress {
+  const { sent = [] } = progress;
+  const steps = Math.max(step, sent.find((one) => one.round === round)?.steps ?? 0);
+  const all = [...sent.filter((one) => one.round !== round), { round, steps }];
+  return { ...progress, sent: all.toSorted((a, b) => a.round - b.round) };
+}
+
+/** Removes the rounds after `last`, which this hospital will not see completed. */
+const upToRound = (progress: StudyProgress, last: number): StudyProgress => ({
+  ...progress,
+  rounds: progress.rounds.filter(({ round }) => round <= last),
+});
+
+/** Earlier releases stored only this sentence when the study office ended a study. */
+const endedByOffice = 'The study office has ended the study.';
+
 function startOf(progress: StudyProgress, round: number): number | null {
   return progress.rounds.find((row) => row.round === round)?.startedAtMs ?? null;
 }
@@ -107,10 +125,27 @@ function startOf(progress: StudyProgress, round: number): number | null {
 function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): StudyProgress {
   const time = atMs === 0 ? null : atMs;
   switch (event.kind) {
-    case 'announced':
-      return withRound(progress, event.round, { startedAtMs: startOf(progress, event.round) ?? time });
+    case 'announced': {
+      const startedAtMs = startOf(progress, event.round) ?? time;
+      return withRound(withSent(progress, event.round), event.round, { startedAtMs });
+    }
+    case 'step':
+      return withSent(progress, event.round, event.step);
+    case 'states':
+      return event.doing === 'send' ? withSent(progress, 1) : progress;
+    case 'standing': {
+      const { standing } = event;
+      return { ...(standing.earlyEnd?.cause === 'cancelled' ? upToRound(progress, 0) : progress), standing };
+    }
+    case 'status':
+      return event.message.startsWith(endedByOffice) && progress.standing?.earlyEnd === undefined
+        ? { ...progress, standing: { isPaused: false, left: [], earlyEnd: { cause: 'office', left: [] } } }
+        : progress;
+    case 'verified':
+      // A hospital that has left connects only to join again.
+      return progress.leftToldAtMs === null ? progress : { ...progress, leftToldAtMs: null };
     case 'contributed':
-      return withRound(progress, event.round, { examples: event.examples, ownLoss: event.loss });
+      return withRound(withSent(progress, event.round), event.round, { examples: event.examples, ownLoss: event.loss });
     case 'published':
       return withRound(withParticipation(progress, event.participation), event.round, {
         hospitals: event.hospitals,
@@ -127,7 +162,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     }
     case 'finished':
       return {
-        ...withParticipation(progress, event.participation),
+        ...upToRound(withParticipation(progress, event.participation), event.rounds),
         round: event.rounds,
         phase: 'finished',
         phaseSinceMs: atMs,
@@ -141,8 +176,11 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
       const { kind: _kind, ...members } = event;
       return { ...progress, members };
     }
-    case 'left':
-      return { ...progress, leftToldAtMs: atMs };
+    case 'left': {
+      const { participation, standing = progress.standing } = event;
+      const last = progress.rounds.findLast(({ hospitals }) => hospitals !== null)?.round ?? 0;
+      return { ...upToRound(withParticipation(progress, participation), last), standing, leftToldAtMs: atMs };
+    }
     case 'compared': {
       const { kind: _kind, ...compared } = event;
       const together = withConfusion(compared.together, progress.confusion);
@@ -155,16 +193,12 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
       return { ...progress, warnings: [...others, { code, ...(note && { note }), atMs }].slice(-maxWarnings) };
     }
     case 'connecting':
-    case 'verified':
     case 'refused':
     case 'offline':
-    case 'step':
-    case 'states':
     case 'server-step':
     case 'counts-sent':
     case 'alone-step':
     case 'working':
-    case 'status':
     case 'waiting':
       return progress;
   }
@@ -254,6 +288,8 @@ function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): St
       return enter('waiting-result');
     case 'published':
       return enter('waiting-round');
+    case 'standing':
+      return { ...progress, waiting: event.standing.isPaused ? null : progress.waiting };
     case 'warning':
     case 'evaluation':
     case 'status':

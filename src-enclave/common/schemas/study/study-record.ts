@@ -12,6 +12,7 @@ import { confusionSchema, metricsSchema, statesSchema } from '../results/run-eve
 import { failureSchema } from '../results/run-record.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { termsSchema, waitNoteSchema } from './study.ts';
+import { standingSchema } from './standing.ts';
 import { countViewSchema } from './counts.ts';
 import { membersViewSchema } from './members.ts';
 import { participationSchema } from '../results/stage-record.ts';
@@ -185,6 +186,10 @@ const studyProgressSchema = z.object({
   rounds: z.array(studyRoundSchema),
   /** This hospital's part in the server's stage record, once the server has sent it. */
   participation: participationSchema.optional(),
+  /** The rounds in which this hospital has begun to work, each with the last step that it computed. */
+  sent: z.array(z.object({ round: count, steps: count })).optional(),
+  /** What the server last said about the study as a whole. */
+  standing: standingSchema.optional(),
   /** The final adapter's metrics on this hospital's test set. */
   test: metricsSchema.nullable(),
   /** The confusion matrix on the same test set. Null for tasks without labels. */
@@ -205,7 +210,7 @@ const studyProgressSchema = z.object({
 });
 export type StudyProgress = z.infer<typeof studyProgressSchema>;
 
-const studyStateSchema = z.enum(['invited', 'running', 'paused', 'failed', 'finished', 'left']);
+const studyStateSchema = z.enum(['invited', 'running', 'paused', 'failed', 'finished', 'cancelled', 'left']);
 export type StudyState = z.infer<typeof studyStateSchema>;
 
 export const studyViewSchema = studyRecordSchema.extend({

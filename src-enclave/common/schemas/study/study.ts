@@ -9,6 +9,7 @@ import { base64Of } from '../../wire/secure-sum.ts';
 import { hasFields, supports } from '../tasks/index.ts';
 import { ownLatenessSchema } from './lateness.ts';
 import { shortageSchema } from './shortage.ts';
+import { standingSchema } from './standing.ts';
 import { countsProblem, everyoneIn, nameInStudySchema } from './count-terms.ts';
 import { namesProblem } from './real-names.ts';
 import { noPolicy, unattestedProblem } from './unattested.ts';
@@ -208,6 +209,8 @@ export const waitNoteSchema = z.object({
   others: z.int().nonnegative(),
   /** Present if the note precedes a round's result, and tells the hospital its part in the stage record. */
   participation: participationSchema.optional(),
+  /** Present if the note is about the study as a whole. It is sent on each connection, and whenever it changes. */
+  standing: standingSchema.optional(),
   sinceMs: z.int().nonnegative().max(8e15),
   deadlineMs: z.number().nonnegative().max(8e15).nullable(),
   /** Present if the study has too few hospitals to continue. */

@@ -136,12 +136,11 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       try {
         await mkdir(folder.path, { recursive: true, mode: 0o700 });
         await folder.setAsideDamaged();
-        const isWhole = await folder.invitation().then(
-          () => true,
-          () => false,
-        );
-        // Once the hospital has agreed to a study, the stored invitation is replaced only if it is unreadable.
-        if (!isWhole || (await folder.agreement()) === null) await folder.keepInvitation(bytes);
+        const stored = await folder.invitation().catch(() => null);
+        // Once the hospital has agreed to a study, only a later invitation from the same office replaces the stored one, as after a reset.
+        const isLater =
+          stored?.officeKey === checked.officeKey && checked.invitation.issuedAt > stored.invitation.issuedAt;
+        if (stored === null || isLater || (await folder.agreement()) === null) await folder.keepInvitation(bytes);
       } catch (error) {
         throw asFailure(error, 'saving the invitation', 'open it again');
       }
@@ -290,7 +289,10 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     },
 
     async events({ id }) {
-      return (await events(id)).filter(({ event }) => event.kind !== 'step');
+      // Of the steps, the app needs only the last of each round, which says how often the hospital's rows may have been used.
+      const all = await events(id);
+      const lastSteps = new Map(all.flatMap(({ event }) => (event.kind === 'step' ? [[event.round, event]] : [])));
+      return all.filter(({ event }) => event.kind !== 'step' || lastSteps.get(event.round) === event);
     },
 
     async exportAdapter({ id, folder: target, as }) {
