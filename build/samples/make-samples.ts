@@ -34,10 +34,10 @@ const decisions = Object.entries({ yes: all, no: refused }).flatMap(([decision, 
 writeFileSync(join(folder, 'sample-discharge-letters.further.csv'), asCsv(refused));
 writeFileSync(join(folder, 'sample-discharge-letters.consent.csv'), asCsv(decisions));
 
-// The tutorials use three hospitals' letters, and some of the fourth's as a new month without labels.
+// The tutorials use three hospitals' letters, and some of the fourth's as a new month without labels. Each letter has its own patient.
 const lettersOf = (name: string) =>
   all.flatMap(({ cells: { hospital, id = '', ...cells } }) =>
-    hospital?.toLowerCase() === name ? { cells: { letter_id: id, ...cells } } : [],
+    hospital?.toLowerCase() === name ? { cells: { patient_id: id, ...cells } } : [],
   );
 for (const name of ['ash', 'birch', 'cedar'])
   writeFileSync(join(folder, `tutorial-${name}.csv`), asCsv(lettersOf(name)));

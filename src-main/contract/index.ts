@@ -143,6 +143,8 @@ export {
 } from '../../src-enclave/common/schemas/dp/dp-plan.ts';
 export * from '../../src-enclave/common/schemas/results/run-events.ts';
 export * from '../../src-enclave/common/schemas/results/run-finding.ts';
+export * from '../../src-enclave/common/schemas/results/unusable-model.ts';
+export { verdictMessages } from '../../src-enclave/common/i18n/verdict-messages.ts';
 export * from '../../src-enclave/common/schemas/results/run-record.ts';
 export * from '../../src-enclave/common/schemas/results/run-links.ts';
 export * from '../../src-enclave/common/schemas/study/study-record.ts';

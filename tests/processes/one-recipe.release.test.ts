@@ -78,7 +78,7 @@ it.each([
 
   const tables = [];
   for (const [at, adapter] of ['trained/adapter', office].entries()) {
-    await here(`predict --adapter ${adapter} --data letters.jsonl --text letter --out ${at}.csv`);
+    await here(`predict --adapter ${adapter} --data letters.jsonl --text letter --allow-unusable --out ${at}.csv`);
     // The office has no profile of the training texts, so its table has no notes on unusual texts.
     tables.push(readFileSync(join(folder, `${at}.csv`), 'utf8').replaceAll(/[a-z ]+ the training texts/g, ''));
   }

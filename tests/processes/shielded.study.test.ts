@@ -45,11 +45,6 @@ describe('cloister train --shielded', () => {
     const shielded = await train('shielded', ['--shielded']);
     expect(resultOf(shielded).environment.engine).toMatch(/shielded$/);
     expect(shielded.events[0]).toMatchObject({ kind: 'started', plan: { shielding: 'book' } });
-    const beforeTraining = shielded.events.slice(
-      0,
-      shielded.events.findIndex(({ kind }) => kind === 'step'),
-    );
-    expect(beforeTraining).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'shielding-slower' }));
     const expected = losses(plain);
     expect(expected).toHaveLength(6);
     const differences = losses(shielded).map((loss, step) => Math.abs(loss - (expected[step] ?? Number.NaN)));

@@ -38,7 +38,7 @@ const terms = '--task classification --model ./tiny --licence MIT --target-sensi
 async function predicted(folder: string, adapter: string, flags = '') {
   await cliHere(
     wordsOf(
-      `predict --adapter ${adapter} --model ./tiny --data ash.jsonl --text text --out out.csv --overwrite${flags}`,
+      `predict --adapter ${adapter} --model ./tiny --data ash.jsonl --text text --out out.csv --overwrite --allow-unusable${flags}`,
     ),
     folder,
     join(folder, 'store'),

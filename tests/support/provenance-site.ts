@@ -77,7 +77,16 @@ export async function openSite() {
       ),
     async exported(adapter: string, ...flags: string[]) {
       const out = `export-${++exports}`;
-      const { text } = await succeeds('export', adapter, '--format', 'onnx', '--out', out, ...flags);
+      const { text } = await succeeds(
+        'export',
+        adapter,
+        '--format',
+        'onnx',
+        '--out',
+        out,
+        '--allow-unusable',
+        ...flags,
+      );
       return { out, text, card: read(out, 'README.md') };
     },
     provenance: (...names: string[]) => readSidecar(at(...names))?.provenance,

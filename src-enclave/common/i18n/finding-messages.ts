@@ -99,6 +99,7 @@ export function findingLines(
     ...sayKept(finding.fineTuning, language, finding.keptRound),
     ...(baseline === undefined ? [] : [sayBaseline(baseline, language, isGuessing)]),
     ...(folds === undefined ? [] : [words.folds({ folds: count(folds) })]),
+    ...(finding.isUncalibrated ? [words.uncalibrated] : []),
     ...(movedToFind === undefined ? [] : [words.moved({ find: count(movedToFind) })]),
     ...(movedTo === undefined ? [] : [words.movedTo({ threshold: resultNumbers(language).percent(movedTo) })]),
     ...(unread === undefined || isSuspect ? [] : [words.unread({ share })]),

@@ -47,6 +47,8 @@ const words = toggle(
   },
 );
 
+const allowUnusable = toggle('use a model although its test showed that it is not usable; the audit log records this');
+
 const system = { ...trainingOptions.system, otherwise: 'the prompt used in training' };
 const answers = whole(
   0,
@@ -190,10 +192,10 @@ export const commandOptions = {
       threads,
     },
   },
-  answer: { 'Model:': { ...trained, system, maxNewTokens, decoding, weights, arithmetic, threads } },
+  answer: { 'Model:': { ...trained, allowUnusable, system, maxNewTokens, decoding, weights, arithmetic, threads } },
   generate: { 'Model:': { ...trained, system, weights, threads }, 'Generation:': { ...writingOptions, decoding } },
   predict: {
-    'Model:': { ...described, system, maxNewTokens, decoding, weights, arithmetic, threads },
+    'Model:': { ...described, allowUnusable, system, maxNewTokens, decoding, weights, arithmetic, threads },
     'Input:': {
       ...sourceOptions,
       data: { ...sourceOptions.data, isNeeded: true },

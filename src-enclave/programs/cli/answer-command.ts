@@ -21,6 +21,9 @@ import {
   withVisibleBoundaries,
 } from '../../common/schemas/datasets/patient-notes.ts';
 import { formatPercent } from '../../reports/format.ts';
+import { expectUsable } from '../../ml/model/adapters/unusable-mark.ts';
+import { logOverrides } from '../../workflows/runs/log-overrides.ts';
+import { dataFolders } from '../../common/base/data-root.ts';
 
 const casesSchema = z.array(
   z.union([
@@ -143,8 +146,11 @@ async function answerText(text: string, model: Predictor, { say }: Invocation): 
 
 export async function runAnswer(asked: Invocation, text?: string): Promise<void> {
   const { given, context } = asked;
+  const options = parseOnMachine(answerSchema, given, context);
+  if (!options.allowUnusable) expectUsable(options.adapter);
+  await logOverrides(dataFolders(context.dataRoot).ledger, given);
   await context.confine?.({ named: given });
-  const model = await openPredictor({ ...parseOnMachine(answerSchema, given, context), engine: 'auto' });
+  const model = await openPredictor({ ...options, engine: 'auto' });
   const write = (value: object): boolean => context.stdout.write(`${JSON.stringify(value)}\n`);
   try {
     if (text !== undefined) return await answerText(text, model, asked);

@@ -23,6 +23,7 @@ import { labelTable } from '../../common/i18n/label-messages.ts';
 import { printable } from './invocation.ts';
 import { settingTitle } from './describe-event.ts';
 import { modelsTable, sayScored } from '../../common/i18n/kept-messages.ts';
+import { verdictMessages } from '../../common/i18n/verdict-messages.ts';
 
 type Figures = Partial<Metrics>;
 type Column = { readonly title: string; readonly cell: (metrics: Figures) => string | null };
@@ -165,6 +166,7 @@ function closingLines(result: RunResult): readonly string[] {
       printable(`Report   ${join(result.out, 'report.html')}`),
       printable(`Adapter  ${join(result.out, 'adapter')}`),
     );
+    if (result.unusable) lines.push(`${verdictMessages.en.unusable} Cloister will not predict with it or export it.`);
     if (mainMetrics(result)?.answers !== undefined)
       lines.push(
         'To compare generated and expected responses, run cloister evaluate --show 5 with this adapter and the same data.',

@@ -39,6 +39,7 @@ import { aggregationClauses } from '../../common/wire/aggregation-clauses.ts';
 import { fieldSentence } from '../../common/i18n/form-messages.ts';
 import { tuningConstants } from '../../common/options/tuning-policy.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
+import { isReadingRemark } from '../../common/i18n/reading-remarks.ts';
 
 export function settingTitle(setting: Setting): string {
   switch (setting) {
@@ -76,7 +77,7 @@ export function describeEvent(event: RunEvent): string | null {
     case 'status':
       return printable(event.message);
     case 'warning':
-      return printable(`warning: ${event.message}`);
+      return printable(`${isReadingRemark(event.note?.code) ? 'note' : 'warning'}: ${event.message}`);
     case 'step':
     case 'states':
     case 'links':

@@ -20,6 +20,7 @@ export const exportFlags: readonly FlagGroup[] = [
       'base model; without an adapter, it is exported with its published weights',
       'the adapter’s base model',
     ],
+    ['--allow-unusable', 'export a model although its test showed that it is not usable; the audit log records this'],
   ],
   [
     'Withdrawal check:',

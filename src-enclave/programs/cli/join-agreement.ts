@@ -16,7 +16,6 @@ import { hoursFlag } from './join-hours.ts';
 import { membersCodeFlag } from './join-members.ts';
 import type { JoinedStudy } from './joined-study.ts';
 import { parseTrainOptions } from './parse-options.ts';
-import { shieldingWarnings } from '../../workflows/runs/plan/shielding-warning.ts';
 import { optionalText, wholeNumber } from './read-flags.ts';
 import type { WithDatasets } from './run-datasets.ts';
 
@@ -133,8 +132,6 @@ export async function agreementOfFlags(
   expectRegistered(terms, dataset);
   const { shielding: masks, threads } = options;
   expectCombination(choicesOfHospital(terms, { shielded: masks !== null, weights: options.weights }));
-  for (const warning of shieldingWarnings(masks && { masks, named: options.accelerator }, null))
-    tell({ kind: 'warning', ...warning }, `warning: ${warning.message}`);
   if (given['showOwn'] === true && terms.counts?.results !== 'by-hospital')
     throw new Failure('option-invalid', 'This study’s terms do not include per-hospital results. Remove --show-own.');
   const studyOf = async (name: string): Promise<string> =>

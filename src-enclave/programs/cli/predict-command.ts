@@ -24,6 +24,7 @@ import { createTransferPresenter } from './transfer-presenter.ts';
 import { patientOptions } from '../../workflows/runs/fields/patient-table.ts';
 import { projectForm } from '../../workflows/runs/fields/redcap-file.ts';
 import { atPrevalence } from '../../ml/tasks/single-label/prevalence.ts';
+import { expectUsable } from '../../ml/model/adapters/unusable-mark.ts';
 
 const real = (path: string): string =>
   existsSync(path) || dirname(path) === path ? realpathSync(path) : join(real(dirname(path)), basename(path));
@@ -71,6 +72,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
   expectOutputOutsideData(data, out);
   expectFreePlace(place);
+  if (!options.allowUnusable) expectUsable(options.adapter);
   await logOverrides(dataFolders(context.dataRoot).ledger, given);
   keepHeapFlat();
   await context.confine?.({

@@ -50,6 +50,8 @@ import { countedRows } from './independent-rows.ts';
 import { writeMemorisation } from '../../ml/model/adapters/memorisation-file.ts';
 import { testMemorisation } from '../../ml/training/evaluation/memorisation.ts';
 import { noKnownResponses, type KnownResponses } from '../../workflows/runs/evaluation/score-generation.ts';
+import { writeUnusableMark } from '../../ml/model/adapters/unusable-mark.ts';
+import { isUnusable } from '../../common/schemas/results/unusable-model.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -198,6 +200,7 @@ export class HospitalResult {
     const known = noKnownResponses();
     const { judgement, ...tested } = await this.#test(model, published, decision, known);
     this.#checkLabels(judgement, 'test');
+    await writeUnusableMark(this.folder, isUnusable(tested.evaluation.metrics));
     const counted = countedRows(this.#opened).model;
     if (counted === model) return tested;
     const contenders = async () =>

@@ -26,6 +26,9 @@ import type { OfficeSource } from '../../reports/paper/facts-of-study.ts';
 import { wordColumns } from '../../ml/model/adapters/word-file.ts';
 import { withFineTuning } from '../../common/schemas/results/provenance.ts';
 import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
+import { writeUnusableMark } from '../../ml/model/adapters/unusable-mark.ts';
+import { isUnusable } from '../../common/schemas/results/unusable-model.ts';
+import { mainCount } from '../../common/schemas/study/counts.ts';
 
 const endFile = 'study-ended.json';
 /** The process that holds the lock may be downloading a large adapter. */
@@ -124,12 +127,13 @@ export class OfficeResults {
   }
 
   /** Copies the last adapter to a path that does not depend on the number of rounds. A link would need privileges on Windows. */
-  async #copyFinalModel({ completed }: OfficeView): Promise<void> {
+  async #copyFinalModel({ completed, counts = [] }: OfficeView): Promise<void> {
     const last = completed.findLast(({ hasAdapter }) => hasAdapter);
     const folder = this.#pathOf('final');
     if (last === undefined || existsSync(folder)) return;
     const part = `${folder}.part`;
     await rm(part, { recursive: true, force: true });
+    await writeUnusableMark(this.#folderOf(last), isUnusable(mainCount(counts)?.pooled?.model));
     await cp(this.#folderOf(last), part, { recursive: true });
     await rename(part, folder);
   }

@@ -1,8 +1,8 @@
-// Records in the audit log that the user has turned off a protection of a plain file. The entry names only the options.
+// Records in the audit log that the user has turned off a protection. The entry names only the options.
 
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 
-const overridingOptions = ['notConsent', 'withoutPerson', 'keepIdentifiers'];
+const overridingOptions = ['notConsent', 'withoutPerson', 'keepIdentifiers', 'allowUnusable'];
 
 /** @param log The audit log, or its folder. @throws Failure disk-full, no-permission. */
 export async function logOverrides(log: AuditLog | string, options: Readonly<Record<string, unknown>>): Promise<void> {

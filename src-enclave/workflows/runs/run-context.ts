@@ -35,7 +35,6 @@ import {
   warningsOf,
   type RunWarning,
 } from './plan/run-warnings.ts';
-import { shieldingWarnings } from './plan/shielding-warning.ts';
 import { FallbackWatch } from './compute/fallback-warning.ts';
 import { leakageWarnings } from './evaluation/leakage-result.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
@@ -50,6 +49,8 @@ import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 import { writeMemorisation } from '../../ml/model/adapters/memorisation-file.ts';
 import { testMemorisation } from '../../ml/training/evaluation/memorisation.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
+import { writeUnusableMark } from '../../ml/model/adapters/unusable-mark.ts';
+import { isUnusable } from '../../common/schemas/results/unusable-model.ts';
 
 /** The maximum number of steps between journal entries. A crash can cost this much work, but never changes the result. */
 export const journalEvery = 10;
@@ -226,10 +227,7 @@ export class RunContext {
       const { prepared } = this;
       for (const { message } of prepared.plainFile?.facts ?? []) yield* this.emit({ kind: 'status', message });
       const leaked = leakageWarnings(prepared.leakage.inTest());
-      const masks = prepared.plan.shielding ?? null;
-      const shielding = masks && { masks, named: this.options.accelerator };
-      const slower = shieldingWarnings(shielding, prepared.definition.config.hiddenSize);
-      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leaked, ...slower];
+      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leaked];
       const rare = rareLabelWarnings(prepared.plan, prepared.texts.train);
       for (const warning of [...known, ...rare, ...warnings, ...(await longRunWarnings(prepared, this.options))])
         yield* this.emit({ kind: 'warning', ...warning });
@@ -396,6 +394,8 @@ export class RunContext {
       parameters,
       this.state.decision,
     );
+    const unusable = isUnusable(results.federated ?? results.test);
+    await writeUnusableMark(adapter, unusable);
     await writeProfile(adapter, profileOf(texts.train, plan.privacy !== undefined));
     if (plan.privacy === undefined && definition.head.kind === 'languageModel') {
       // With a large model, this test takes minutes.
@@ -408,6 +408,7 @@ export class RunContext {
       command: plan.command,
       task: plan.data.task satisfies Task,
       ...results,
+      ...(unusable && { unusable }),
       seconds: this.seconds,
       out: this.folder.path,
       ...(this.#isResumed ? { resumed: true } : {}),

@@ -11,6 +11,7 @@ import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import { givenSpans } from './predict/found-spans.ts';
 import { predictTexts } from './predict/predict-texts.ts';
 import { openPredictor } from './predict/predictor.ts';
+import { expectUsable } from '../../ml/model/adapters/unusable-mark.ts';
 
 function findsIdentifiers(path: string): boolean {
   try {
@@ -33,6 +34,7 @@ export async function listSpanDetectors(dataRoot: string): Promise<readonly stri
 /** @param adapter The folder of a run, a study or an adapter. @throws Failure model-unsupported, and as `openPredictor` does. */
 export async function openSpanDetector(adapter: string, storeRoot: string, threads: number): Promise<SecondDetector> {
   if (!findsIdentifiers(adapter)) throw failureFor('model-unsupported', 'notADetector');
+  expectUsable(adapter);
   const computing = { weights: 'stored', engine: 'auto', arithmetic: 'auto' } as const;
   const trained = await openPredictor({ adapter, model: null, storeRoot, threads, ...computing });
   // The detector must see the whole text, without redaction or truncation.

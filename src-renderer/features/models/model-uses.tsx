@@ -1,7 +1,14 @@
 // Everything that can be done with one model: predicting the rest of its dataset, a file or a typed text, moving its threshold and exporting it.
 
 import { useState, type ReactElement } from 'react';
-import { hasFields, responds, withLabelWords, type RunSummary } from '../../../src-main/contract/index.ts';
+import {
+  hasFields,
+  isUnusable,
+  responds,
+  verdictMessages,
+  withLabelWords,
+  type RunSummary,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
@@ -34,7 +41,7 @@ type ModelUsesProps = {
 };
 
 export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement {
-  const { t } = useTexts();
+  const { language, t } = useTexts();
   const { tried, office } = choice;
   const run = useApp(({ runs }) => runs?.find(({ id }) => tried.from === 'run' && id === tried.id));
   const isForOffice = useApp(({ studies }) =>
@@ -55,6 +62,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
   const busy = isTraining ? t('models.adapters.tryBusy') : isWorking ? t('results.cases.busy') : undefined;
   const unsaved = draft === null ? undefined : t('results.threshold.unsaved');
   const blockedReason = busy ?? unsaved;
+  const unusable = isUnusable(choice.test) ? verdictMessages[language].unusable : undefined;
   const exportModel = (): void => {
     if (office === undefined) return askHowToExport(tried.from === 'run' ? 'runs' : 'studies', tried.id);
     void attempt(api.office.save({ id: office, what: 'results' })).then((saved) =>
@@ -63,6 +71,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
   };
   return (
     <>
+      {unusable === undefined ? null : <Note tone="danger">{unusable}</Note>}
       {run?.trial ? (
         <Note tone="caution" title={t('results.use.testRunTitle')}>
           {t('results.use.testRun')}
@@ -78,7 +87,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
           <Button
             variant="primary"
             icon="play"
-            blockedReason={blockedReason}
+            blockedReason={unusable ?? blockedReason}
             onPress={() => void putInUse(tried, rest.dataset)}
           >
             {t('labels.model.start')}
@@ -90,7 +99,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
       <PredictFile
         choice={choice}
         prediction={isWorking || (isOwn && latest.fileName !== null) ? latest : null}
-        blockedReason={blockedReason}
+        blockedReason={unusable ?? blockedReason}
       />
       {isForm || isChat ? null : (
         <ThresholdCard
@@ -111,7 +120,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
           <p className="t2">{t('results.use.officeOnly')}</p>
         ) : (
           <div className="row wrap">
-            <Button icon="save" blockedReason={unsaved} onPress={exportModel}>
+            <Button icon="save" blockedReason={unusable ?? unsaved} onPress={exportModel}>
               {t(office === undefined ? 'common.exportAdapter' : 'results.use.saveResults')}
             </Button>
           </div>

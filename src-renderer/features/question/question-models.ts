@@ -1,7 +1,14 @@
 // Relates the app's runs and studies to the questions on whose datasets they were trained.
 
 import { useApp } from '../../app/use-app.ts';
-import { type DatasetEntry, type DatasetModel, type TriedModel, hasTarget } from '../../../src-main/contract/index.ts';
+import {
+  type DatasetEntry,
+  type DatasetModel,
+  type TriedModel,
+  hasTarget,
+  isUnusable,
+  mainMetrics,
+} from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { go } from '../../app/places.ts';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
@@ -38,8 +45,8 @@ export function useUsableModels(entry: DatasetEntry | undefined): readonly Datas
   const runs = useApp((state) => state.runs) ?? [];
   const studies = useApp((state) => state.studies) ?? [];
   const usable = {
-    run: runsToTry(runs),
-    study: studies.filter((study) => hasOwnAdapter(study) && !isTakingPart(study)),
+    run: runsToTry(runs).filter((run) => !isUnusable(mainMetrics(run))),
+    study: studies.filter((study) => hasOwnAdapter(study) && !isTakingPart(study) && !isUnusable(study.progress.test)),
   };
   if (entry === undefined || !hasTarget(entry.card.task)) return [];
   return (

@@ -5,8 +5,10 @@ import {
   findingLines,
   findingOf,
   hasLearnedNothing,
+  isUnusable,
   mainMetrics,
   sayScored,
+  verdictMessages,
   withLabelWords,
   type RunPlan,
   type RunRecord,
@@ -79,6 +81,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
       {sentence === undefined ? null : (
         <StatusLine tone={marks[findingTones[finding.kind]] ?? 'idle'} firstLine={sentence} secondLine={reason} />
       )}
+      {isUnusable(metrics) ? <Note tone="danger">{verdictMessages[language].unusable}</Note> : null}
       {worse.length === 0 ? null : (
         <Note
           tone="caution"

@@ -201,7 +201,7 @@ export const activity: Texts<typeof english> = {
       'trial-kept': 'Testlauf als dauerhaftes Modell behalten',
       'predictions-exported': 'Vorhersagen exportiert',
       'identifiers-checked': 'Identifikatoren geprüft',
-      'checks-overridden': 'Schutz für eine Datei abgeschaltet',
+      'checks-overridden': 'Schutz abgeschaltet',
       'identifiers-overridden': 'Identifikatorenprüfung übergangen',
       'study-recorded': 'Projekt eingetragen',
       'approval-recorded': 'Votum eingetragen',

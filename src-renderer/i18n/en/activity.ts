@@ -196,7 +196,7 @@ export const activity = defineTexts({
       'trial-kept': 'Test run kept as a permanent model',
       'predictions-exported': 'Predictions exported',
       'identifiers-checked': 'Identifiers checked',
-      'checks-overridden': 'Protection of a plain file turned off',
+      'checks-overridden': 'Protection turned off',
       'identifiers-overridden': 'Identifier check overridden',
       'study-recorded': 'Project recorded',
       'approval-recorded': 'Approval recorded',

@@ -27,7 +27,7 @@ const codes = [...new Set([...inSource, ...passedOn])].filter((code) => !without
 
 it('finds the warnings in the source', () => {
   expect(inSource).toEqual(
-    expect.arrayContaining(['steps-few', 'engine-fallback', 'test-people-known', 'shielding-slower', 'pad-restored']),
+    expect.arrayContaining(['steps-few', 'engine-fallback', 'test-people-known', 'pad-restored']),
   );
 });
 

@@ -37,6 +37,7 @@ test('the tutorial leads from a file to a model in use', { tag: '@release' }, as
     await fill('Title', 'Thrombosis in letters');
     await press('Choose columns');
     await choose(page, /Use of thrombosis/, named('Label or response'));
+    await expect(page.getByText('Without a patient ID column')).toBeHidden();
     await page.getByText(named('Not in this file'), { exact: true }).click();
     for (const name of ['Check for identifiers', 'Continue to approval']) await press(name);
 

@@ -257,7 +257,11 @@ describe('new texts', () => {
   it('are not compared after DP-SGD training, because its adapter has no text profile', async () => {
     await train('private', '--epsilon 8 --adapter head --epochs 1');
     expect(existsSync(at('private/adapter/text-profile.json'))).toBe(false);
-    const { last } = await predict(write('private.jsonl', german), 'private.csv', ['--adapter', at('private')]);
+    const { last } = await predict(write('private.jsonl', german), 'private.csv', [
+      '--adapter',
+      at('private'),
+      '--allow-unusable',
+    ]);
     expect(last).toMatchObject({ rows: 30, shift: null, isMasked: false });
   });
 });

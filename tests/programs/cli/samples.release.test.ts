@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseSimulateOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { writeUnusableMark } from '../../../src-enclave/ml/model/adapters/unusable-mark.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { planSchema, type RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
@@ -125,6 +126,8 @@ describe('a run on the sample letters of an earlier release', () => {
     await runs.resume({ id });
     const summary = await ended;
     expect(summary).toMatchObject({ state: 'finished', dataset: 'sample-letters.csv' });
+    // The tiny model may have learned nothing from these letters, which would block its export.
+    await writeUnusableMark(join(path, 'adapter'), false);
     const { fileName } = await runs.exportAdapter({ id, folder });
     // The former test set has 22 positives, and today's has 54.
     expect(readFileSync(at(fileName, 'README.md'), 'utf8')).toMatch(/of 22\b.*measured on the exported files/s);

@@ -11,6 +11,8 @@ import { eventsOfFolder } from '../../../src-enclave/security/storage/study-even
 import { runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf, type CliEnd } from '../../support/cli-process.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
+import { findingLines } from '../../../src-enclave/common/i18n/finding-messages.ts';
+import { findingOf } from '../../../src-enclave/common/schemas/results/run-finding.ts';
 
 let folder = '';
 let trained: CliEnd;
@@ -56,7 +58,7 @@ describe('a training on a rare finding', () => {
 
   it('saves no calibration or threshold with a model that was trained with differential privacy', async () => {
     const hidden = await run(`train ${data} --epochs 1 --adapter head --epsilon 8 --out hidden`);
-    expect(hidden.events).toContainEqual(expect.objectContaining({ code: 'not-calibrated' }));
+    expect(findingLines(findingOf(resultOf(hidden)), 'en').join(' ')).toContain('not calibrated');
     expect(readDecision(at('hidden', 'adapter'))).toBeNull();
     expect(refusalOf(await run('threshold --adapter hidden --find 90'), 'option-invalid')).toContain(
       'no decision threshold',

@@ -67,7 +67,6 @@ it('limits the rows per person also when it trains on cached hidden states (--cu
 it('evaluate uses the same test rows as the training run', async () => {
   const own = [...data.slice(0, data.indexOf('--split')), '--split', '0.6', '--without-person'];
   const trained = await runHere(['train', ...own, ...settings, '--out', 'ratio'], folder);
-  expect(trained.events).toContainEqual(expect.objectContaining({ note: { code: 'labels-outside-noise', args: {} } }));
   const evaluated = resultOf(await runHere(['evaluate', ...own, '--adapter', 'ratio/adapter'], folder));
   expect(evaluated.test?.loss).toBeCloseTo(resultOf(trained).test?.loss ?? 0, 5);
 });

@@ -101,6 +101,10 @@ export const verdict = {
     'Auf ähnlichen Daten sind eine Sensitivität von {{found}} und ein positiver Vorhersagewert von {{right}} zu erwarten (95-%-KI).',
   fewCases: 'Für ein verlässliches Ergebnis gibt es zu wenige positive Fälle.',
   chance: 'Dieses Ergebnis ist nicht eindeutig besser als der Zufall.',
+  uncalibrated:
+    'Mit Differential Privacy sagt das Modell das wahrscheinlichste Label vorher, und seine Wahrscheinlichkeiten sind nicht kalibriert.',
+  unusable:
+    'Dieses Modell ist nicht verwendbar. Sein Test zeigt, dass es für jeden Text dasselbe vorhersagt oder nicht besser ist als ein Verfahren ohne Training.',
   only: 'Das Modell sagt „{{label}}“ für alle {{rows}} vorher',
   baseline: {
     better: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF)',

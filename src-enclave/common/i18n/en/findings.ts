@@ -98,6 +98,10 @@ export const verdict = {
     'On similar data, expect a sensitivity of {{found}} and a positive predictive value of {{right}} (95% confidence intervals).',
   fewCases: 'There are too few positive cases for a reliable result.',
   chance: 'This result is not clearly better than chance.',
+  uncalibrated:
+    'With differential privacy, the model predicts the most likely label, and its probabilities are not calibrated.',
+  unusable:
+    'This model is not usable. Its test shows that it predicts the same for every text, or does no better than a method that needs no training.',
   only: 'The model predicts “{{label}}” for all {{rows}}',
   baseline: {
     better: 'The model beats the word-count baseline (TF-IDF)',

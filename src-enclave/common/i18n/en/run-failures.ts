@@ -157,6 +157,9 @@ export const runFailures = {
     'This model cannot be kept, because {{title}} has a privacy budget and the test run did not use differential privacy. Train a new model with differential privacy.',
   modelForOffice:
     'The study’s terms let only the study office take this model. You can predict and evaluate with it here, but you cannot export it or train from it. Ask the study office for a copy.',
+  modelUnusable: '$t(verdict.unusable) Check the columns and labels, and train again with more rows.',
+  modelUnusable_terminal:
+    '$t(verdict.unusable) Check the columns and labels, and train again with more rows. --allow-unusable overrides this, which the audit log records.',
   testRunStays:
     '{{origin}} a test run, and must stay on this computer. To share a model, train it on a registered dataset with the permission of a study.',
   comesFrom: 'This adapter comes from',

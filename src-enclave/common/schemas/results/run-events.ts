@@ -387,6 +387,8 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     checkpoint: epochScoreSchema.optional(),
     seconds: z.number(),
     out: z.string().nullable(),
+    /** True if the test shows that the model must not be used. Predictions and exports then refuse it. */
+    unusable: z.literal(true).optional(),
     /** True if the run was stopped and resumed. It is recorded here because only the first `started` event is stored. */
     resumed: z.literal(true).optional(),
     /** The differential privacy guarantee, which does not apply to the local-only models. Absent without differential privacy. */

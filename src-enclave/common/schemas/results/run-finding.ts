@@ -142,6 +142,8 @@ type FindingDetails = Pick<Metrics, 'folds' | 'unread' | 'fineTuning' | 'keptRou
     /** Set if the baseline scores below a constant prediction, so that a lead over it means little. */
     readonly isTrivial?: true;
   };
+  /** Set for a classifier that was trained with differential privacy. */
+  readonly isUncalibrated?: true;
   readonly movedToFind?: number;
   readonly movedTo?: number;
   /** The metrics of a task with several labels per text, whose F1 score is then the headline. */
@@ -293,8 +295,13 @@ export function onlyLabelOf({ mostGiven, examples, commonest }: Metrics): string
 }
 
 export function findingOf(run: RunMetrics): Finding {
-  const found = { ...baseVerdict(run), ...findingDetailsOf(mainMetrics(run), run.localOnly) };
+  const metrics = mainMetrics(run);
   const hasNoise = run.hiding !== undefined && run.hiding !== null;
+  const found: Finding = {
+    ...baseVerdict(run),
+    ...findingDetailsOf(metrics, run.localOnly),
+    ...(hasNoise && metrics?.auroc !== undefined && { isUncalibrated: true }),
+  };
   if (!hasNoise || found.kind === 'none' || found.kind === 'few' || found.kind === 'measured') return found;
   return { ...found, isNoisy: true };
 }

@@ -30,6 +30,7 @@ import { canFold, foldedSchema, foldLora, unfoldLora } from './folded-lora.ts';
 import { requiredSchema, sidecarVersions, type SidecarKey } from './sidecar-versions.ts';
 import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { writeMemorisation } from './memorisation-file.ts';
+import { writeUnusableMark } from './unusable-mark.ts';
 
 const maxJsonBytes = 16_000_000;
 const frozenEnding = '.base_layer.weight';
@@ -184,6 +185,7 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
     // Remove what describes the old weights first, so that it is never paired with the new ones.
     await writeDecision(folder, null);
     await writeMemorisation(folder, null);
+    await writeUnusableMark(folder, false);
     const tensors = new Map([...adapterFileTensors(save), ...(placeholder?.tensors ?? []), ...(save.frozen ?? [])]);
     const fields =
       adapter.kind === 'head'

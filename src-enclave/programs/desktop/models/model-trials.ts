@@ -32,6 +32,7 @@ import type { TestRows } from '../studies/study-rows.ts';
 import { compareRows, rightRows } from '../../../workflows/runs/table/compare-models.ts';
 import { scoringOf, scorableModel } from '../../../workflows/runs/table/table-models.ts';
 import { modelUse } from '../../../data/registry/table/model-in-use.ts';
+import { expectUsable } from '../../../ml/model/adapters/unusable-mark.ts';
 
 type TestRunCalls = keyof typeof tryingCalls | keyof typeof formReviewCalls | 'fileColumns' | 'predict' | 'predictRest';
 
@@ -82,6 +83,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
     work: (model: Predictor, isTestRun: boolean, signal: AbortSignal) => Promise<T>,
   ) =>
     await use({ id, from }, async (model, signal) => {
+      expectUsable(from === 'run' ? join(files.folder(id), 'adapter') : (await studyAdapter(id)).folder);
       isPredicting = true;
       try {
         return await work(model, from === 'run' && runs().summary(id).trial !== null, signal);

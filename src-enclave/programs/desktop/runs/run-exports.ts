@@ -30,6 +30,7 @@ import { expectNoTestRun } from '../../../workflows/runs/release/release-model.t
 import type { LocalRecords } from '../../../workflows/runs/release/withdrawals.ts';
 import type { ExportChoice } from '../../../common/schemas/results/export-formats.ts';
 import { writeMemorisation, readMemorisation } from '../../../ml/model/adapters/memorisation-file.ts';
+import { expectUsable } from '../../../ml/model/adapters/unusable-mark.ts';
 
 export type RunExports = {
   /**
@@ -88,6 +89,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
       const lineage = readLineage(own);
       // Refuse a test run now, before the model is loaded and evaluated.
       expectNoTestRun(lineage);
+      expectUsable(join(own, 'adapter'));
       const datasetTask = summary.task ?? undefined;
       const stored = await openStoredRun(own, optionsOf(choice, own, { ...surroundings, datasetTask }));
       // A simulation's last completed round exists only in its journal, so it is first saved to a temporary folder.

@@ -20,6 +20,8 @@ import type { CaseFigures } from '../../../common/schemas/results/metrics.ts';
 import type { Confusion, Metrics, RunEvent } from '../../../common/schemas/results/run-events.ts';
 import { accuracy, macroF1OfOccurring, matthewsCorrelation } from '../../../ml/training/evaluation/confusion.ts';
 import { eventsOfFolder, studyEventsFile } from '../../../security/storage/study-events.ts';
+import { isUnusable } from '../../../common/schemas/results/unusable-model.ts';
+import { writeUnusableMark } from '../../../ml/model/adapters/unusable-mark.ts';
 import { RunFolder } from '../folder/run-folder.ts';
 
 type Tested = { readonly metrics: Metrics; readonly confusion: Confusion | null };
@@ -87,7 +89,7 @@ function resultAt(events: readonly RunEvent[], decision: Fitted): readonly RunEv
   const main = result.federated === undefined ? { test: metrics } : { federated: metrics };
   return [
     { ...before, metrics, confusion },
-    { ...result, ...main },
+    { ...result, ...main, unusable: isUnusable(metrics) || undefined },
   ];
 }
 
@@ -125,5 +127,7 @@ async function save(adapter: string, decision: Fitted): Promise<Metrics | null> 
  */
 export async function moveThreshold(adapter: string, find: Target): Promise<Moved> {
   const decision = movedTo(thresholdOf(adapter), find);
-  return { decision, test: await whileDoing('saving the threshold', save(adapter, decision), 'try again') };
+  const test = await whileDoing('saving the threshold', save(adapter, decision), 'try again');
+  if (test !== null) await writeUnusableMark(adapter, isUnusable(test));
+  return { decision, test };
 }

@@ -10,6 +10,10 @@ import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 
 type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset'>;
 
+/** Every binary question has these labels, so they reveal nothing. */
+const plainLabel =
+  /^(?:0|1|y|n|yes|no|true|false|positive|negative|present|absent|ja|nein|wahr|falsch|positiv|negativ)$/i;
+
 async function areNamed({ labels, split, data, dataset }: Chosen): Promise<boolean> {
   // The built-in samples are synthetic, so their labels need no protection.
   if (labels !== null || (data ?? dataset) === null) return true;
@@ -41,5 +45,6 @@ export async function unprotectedLabelsNote(
       minimum: minShownCount,
       rare: rare === 1 ? englishOr('one', 1) : String(rare),
     });
+  if (labels.every((label) => plainLabel.test(label))) return null;
   return noteOf('labels-outside-noise', {}, 'List all possible labels with --labels.');
 }

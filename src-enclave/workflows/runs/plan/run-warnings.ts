@@ -152,9 +152,10 @@ export function warningsOf({
     warnings.push({ code: 'earlier-adapter', message: earlierAdapterPrivacyWarning });
   if (plan.data.truncated > 0)
     warnings.push(truncationWarning(plan, definition.config.maxPositions - definition.virtualTokens));
-  // This advice is omitted under differential privacy, where more or smaller steps cost privacy.
+  // This advice is omitted under differential privacy, where more or smaller steps cost privacy, and if the user has limited the rows.
   if (
     plan.privacy === undefined &&
+    !dataNotes.some(({ code }) => code === 'rows-drawn') &&
     !linearForm(plan.data) &&
     trainingHospitals(plan) !== null &&
     Math.round(stepsOf(plan)) < fewSteps
@@ -166,12 +167,6 @@ export function warningsOf({
   const noise = plannedNoise(plan);
   const tooFew = noise && sizeSentence(...noise);
   if (tooFew) warnings.push({ code: 'people-few', message: renderMessage(tooFew) });
-  if (plan.privacy !== undefined && plan.data.labels.length > 0 && !plan.data.form)
-    warnings.push({
-      code: 'not-calibrated',
-      message:
-        'With --epsilon, the model predicts the most likely label and its probabilities are not calibrated. A threshold fitted on the validation set would not be covered by differential privacy.',
-    });
   if (registered?.permission.endsSoon === true) {
     const day = new Date(registered.permission.untilMs - 1).toLocaleDateString('en-GB', { dateStyle: 'medium' });
     warnings.push({

@@ -24,6 +24,7 @@ import {
 import { historyOf, type LocalRecords } from './withdrawals.ts';
 import { expectMayTake } from '../../../ml/model/adapters/sealed-adapter.ts';
 import { readMemorisation } from '../../../ml/model/adapters/memorisation-file.ts';
+import { expectUsable, isMarkedUnusable } from '../../../ml/model/adapters/unusable-mark.ts';
 
 export type ReleaseRequest = {
   /** The folder of a run, of a hospital's study or of an adapter. Null stands for a base model as it was published. */
@@ -105,6 +106,7 @@ export async function releaseModel<Result>(
         bytes: sizeBytes,
         ...(adapter && run !== '' && { listsWords: Number(listsWords(adapter)) }),
         ...(close === null && { unchecked: 1 }),
+        ...(records.allowsUnusable && isMarkedUnusable(folder) && { allowUnusable: 1 }),
       },
       hashes: { weights: sha256 },
     });
@@ -121,6 +123,8 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
   expectMayTake(folder);
   const lineage = readLineage(folder, fallback);
   expectNoTestRun(lineage);
+  // A study trains or tests the model again, and judges it by its own results.
+  if (!records.allowsUnusable && !format.startsWith('study-')) expectUsable(folder);
   // A study that continues an adapter sends only its trained tensors.
   const adapter = adapterFacts(folder, lineage, format === 'study-from');
   const isCompared = adapter.filesWithoutNoise.length > 0 || guaranteeOf(lineage) === null;

@@ -35,6 +35,8 @@ export type LocalRecords = {
   readonly log: AuditLog;
   /** True if the user has decided to pass a word list on although it cannot be compared with earlier ones. */
   readonly allowsUnchecked?: boolean;
+  /** True if the user has decided to export a model although its test showed that it is not usable. */
+  readonly allowsUnusable?: boolean;
   /** Reconciles the log with the stored data, if that can be opened. */
   readonly reconcile?: (run: string) => Promise<void>;
   /** Returns all withdrawal certificates and the released models that are close to a run's, or null while the stored data is locked. */
