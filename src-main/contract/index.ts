@@ -238,8 +238,8 @@ export type * from '../../src-enclave/common/schemas/study/account/account-types
 export * from '../../src-enclave/common/schemas/study/account/study-account.ts';
 export * from '../../src-enclave/common/i18n/account-messages.ts';
 export { limitParagraphs } from '../../src-enclave/common/schemas/study/schedule-sentences.ts';
-export { describeCount, sayCountStatus } from '../../src-enclave/common/i18n/count-messages.ts';
 export { needsAllHospitals } from '../../src-enclave/common/schemas/study/contributors.ts';
+export { describeCount, sayCountStatus, type ResultChart } from '../../src-enclave/common/i18n/count-messages.ts';
 export { countsAlone } from '../../src-enclave/common/schemas/study/count-terms.ts';
 export { latenessPhrase, ownLatenessSentence } from '../../src-enclave/common/schemas/study/lateness.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/common/schemas/study/shortage.ts';

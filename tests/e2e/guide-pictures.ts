@@ -3,7 +3,6 @@
 
 import type { Locator, Page } from '@playwright/test';
 import { scenarios, type Scenario } from '../support/screens/app-scenarios.ts';
-import { openDetails } from './result-details.ts';
 
 export type Picture = Scenario & {
   /** Height of the window in CSS pixels, if the screen needs another than the default. */
@@ -53,7 +52,7 @@ export const guidePictures: readonly Picture[] = [
   picture('new-study', 'study-like-run', { prepare: describeStudy }),
   picture('study-approval', 'study-invited-signed', { height: 1500, part: (page) => page.getByRole('tabpanel') }),
   picture('training-hours', 'study-hours', { height: 1000, part: card('Training hours') }),
-  picture('pooled-results', 'study-pooled', { prepare: openDetails }),
+  picture('pooled-results', 'study-pooled'),
   picture('withdrawal', 'withdraw', { height: 1260, prepare: lookUpPatient }),
   picture('members-code', 'unattested-compare'),
 ];

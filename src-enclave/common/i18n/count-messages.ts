@@ -11,7 +11,7 @@ import {
 } from '../schemas/results/confidence-intervals.ts';
 import { besideTrivial } from '../schemas/results/generation-metrics.ts';
 import { isGuessing } from '../schemas/results/run-finding.ts';
-import { aurocShortfall } from '../schemas/results/auroc.ts';
+import { aurocIntervalOf, aurocShortfall } from '../schemas/results/auroc.ts';
 import { needsAllHospitals } from '../schemas/study/contributors.ts';
 import { minShownCount } from '../schemas/study/count-terms.ts';
 import {
@@ -47,6 +47,19 @@ const minStatedAurocError = 0.005;
 /** A table of formatted text. The first cell of each row is its heading. */
 export type WordedTable = { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
 
+/** A metric between 0 and 1, with its 95% confidence interval if it has one. */
+type Estimate = { readonly value: number; readonly range: Interval | null | undefined };
+
+/** The table's main columns as numbers. Each has an estimate for each of `names`, and labels for both ends of its scale. */
+export type ResultChart = {
+  readonly names: readonly string[];
+  readonly columns: readonly {
+    readonly title: string;
+    readonly ends: readonly string[];
+    readonly estimates: readonly (Estimate | null)[];
+  }[];
+};
+
 export type WordedCount = {
   readonly title: string;
   readonly headline: string;
@@ -55,6 +68,8 @@ export type WordedCount = {
   /** Set if the pooled figures differ from what a single hospital can expect. */
   readonly warning?: string | null;
   readonly table: WordedTable | null;
+  /** Present for test results. */
+  readonly chart?: ResultChart;
   readonly notes: readonly string[];
 };
 
@@ -167,31 +182,50 @@ function describeFeasibility(
 
 type Column = keyof (typeof words)['en']['columns'];
 
-/** Formats each metric as a table cell, which is null if the figures do not include that metric. */
-function cellsOf(figures: Figures, language: ResultLanguage) {
-  const { percent, interval, perplexity } = resultNumbers(language);
-  const share = (value: number | undefined, range?: Interval | null): string | null =>
-    value === undefined ? null : `${percent(value)}${range ? ` (${interval(range)})` : ''}`;
+const estimate = (value: number | null | undefined, range?: Interval | null): Estimate | null =>
+  typeof value === 'number' ? { value, range } : null;
+
+/** Returns the main metrics, which the chart shows. Each is null if the figures do not include it. */
+function estimatesOf(figures: Figures) {
   const { finding, accuracy, examples, designEffect } = figures;
   const isRare = rareFinding(figures) !== null;
   const whole = figures.form && wholeForms(figures.form, examples);
   return {
-    forms: share(whole?.share, whole),
-    sensitivity: share(finding?.sensitivity?.value, finding?.sensitivity),
-    specificity: share(finding?.specificity?.value, finding?.specificity),
-    ppv: isRare ? share(finding?.ppv?.value, finding?.ppv) : null,
+    forms: estimate(whole?.share, whole),
+    sensitivity: estimate(finding?.sensitivity?.value, finding?.sensitivity),
+    specificity: estimate(finding?.specificity?.value, finding?.specificity),
+    ppv: isRare ? estimate(finding?.ppv?.value, finding?.ppv) : null,
     accuracy:
       isRare || accuracy === undefined
         ? null
-        : share(accuracy, intervalOf({ share: accuracy, examples, designEffect })),
-    microF1: share(figures.microF1, figures.microF1Interval),
-    precision: share(figures.microPrecision),
-    recall: share(figures.microRecall),
-    macroF1: finding === undefined ? share(figures.macroF1) : null,
+        : estimate(accuracy, intervalOf({ share: accuracy, examples, designEffect })),
+    microF1: estimate(figures.microF1, figures.microF1Interval),
+    macroF1: finding === undefined ? estimate(figures.macroF1) : null,
+    auroc: estimate(figures.auroc, aurocIntervalOf(figures)),
+    rouge1: estimate(figures.rouge1, figures.rouge1Interval),
+  } satisfies Partial<Record<Column, Estimate | null>>;
+}
+
+/** Formats each metric as a table cell, which is null if the figures do not include that metric. */
+function cellsOf(figures: Figures, language: ResultLanguage) {
+  const { percent, interval, perplexity } = resultNumbers(language);
+  const share = (one: Estimate | null): string | null =>
+    one && `${percent(one.value)}${one.range ? ` (${interval(one.range)})` : ''}`;
+  const estimates = estimatesOf(figures);
+  return {
+    forms: share(estimates.forms),
+    sensitivity: share(estimates.sensitivity),
+    specificity: share(estimates.specificity),
+    ppv: share(estimates.ppv),
+    accuracy: share(estimates.accuracy),
+    microF1: share(estimates.microF1),
+    precision: share(estimate(figures.microPrecision)),
+    recall: share(estimate(figures.microRecall)),
+    macroF1: share(estimates.macroF1),
     auroc: sayAuroc(figures, language),
     within: sayWithinAuroc(figures, language),
-    rouge1: share(figures.rouge1, figures.rouge1Interval),
-    rougeL: share(figures.rougeL),
+    rouge1: share(estimates.rouge1),
+    rougeL: share(estimate(figures.rougeL)),
     perplexity: figures.perplexity === undefined ? null : perplexity(figures.perplexity),
   } satisfies Partial<Record<Column, string | null>>;
 }
@@ -212,6 +246,20 @@ const figureColumns = [
   'rougeL',
   'perplexity',
 ] as const;
+
+function chartOf(rows: readonly { name: string; figures: Figures }[], language: ResultLanguage): ResultChart {
+  const { number, percent } = formatIn(language);
+  const metrics = rows.map(({ figures }): Partial<Record<Column, Estimate | null>> => estimatesOf(figures));
+  const columns = figureColumns.map((column) => ({
+    title: words[language].columns[column],
+    ends: [0, 1].map((end) => (column === 'auroc' ? number(end, 0) : percent(end, 0))),
+    estimates: metrics.map((ofRow) => ofRow[column] ?? null),
+  }));
+  return {
+    names: rows.map(({ name }) => name),
+    columns: columns.filter(({ estimates }) => estimates.some((one) => one !== null)),
+  };
+}
 
 function leadOf(figures: Figures, language: ResultLanguage): string {
   const say = words[language];
@@ -305,6 +353,7 @@ function describeFigures(
         ...columns.map((column) => cells[column] ?? '–'),
       ]),
     },
+    chart: chartOf(rows, language),
     notes: given([
       ...comparedContenders.map((name) => whole?.[name] && sayLead(nameOf(name), whole[name], language)),
       ofTrivial && say.besideTrivial({ lead: ofTrivial }),

@@ -1,5 +1,5 @@
-// Shows the counts summed across hospitals (feasibility, results and validation), each as a headline and a table. The study office and the
-// hospitals use the same cards.
+// Shows the counts summed across hospitals (feasibility, results and validation), each as a headline, a chart and a table. The study
+// office and the hospitals use the same cards.
 
 import type { ReactElement } from 'react';
 import {
@@ -14,6 +14,7 @@ import { Card } from '../../components/card.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FigureTable } from '../../components/figure-table.tsx';
 import { Note } from '../../components/note.tsx';
+import { CountChart } from './count-chart.tsx';
 
 type CountCardsProps = {
   readonly counts: readonly CountView[];
@@ -33,7 +34,7 @@ export function CountCards({ counts, terms, names = terms.names, inStatus }: Cou
     .filter(({ table, count }) => table !== null || count.state === 'too-few');
   return (
     <>
-      {cards.map(({ title, headline, doubt, warning, table, notes, count }) => (
+      {cards.map(({ title, headline, doubt, warning, table, chart, notes, count }) => (
         <Card key={title} title={title}>
           <div className="stack">
             {count.topic === inStatus ? null : (
@@ -42,6 +43,7 @@ export function CountCards({ counts, terms, names = terms.names, inStatus }: Cou
               </p>
             )}
             {warning ? <Note tone="caution">{warning}</Note> : null}
+            {chart && <CountChart chart={chart} />}
             {table === null ? null : <FigureTable title={title} heads={table.head} rows={table.rows} />}
             {notes.length === 0 ? null : <p className="t2 sm">{notes.join(' ')}</p>}
           </div>

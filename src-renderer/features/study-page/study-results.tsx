@@ -1,7 +1,14 @@
 // A study's results. The counts of all hospitals come first, and this hospital's own figures follow under a heading that calls them local.
 
 import { memo, useDeferredValue, type ReactElement } from 'react';
-import { findingLines, findingOf, mainCount, sayKept, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  findingLines,
+  findingOf,
+  mainCount,
+  sayKept,
+  type OfficeRecord,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
 import type { StudyRoles } from '../../app/study-roles.ts';
@@ -42,12 +49,21 @@ export function StudyResults({ roles }: { readonly roles: StudyRoles }): ReactEl
       ) : (
         study && !study.validates && <JoiningCard study={study} />
       )}
-      {office?.state === 'over' && (
+    </>
+  );
+}
+
+/** Offers the study office to repeat a study that has ended, or to have its model validated. */
+export function FollowUps({ record }: { readonly record: OfficeRecord }): ReactElement {
+  const { t } = useTexts();
+  return (
+    <>
+      <InviteValidator record={record} />
+      {record.state === 'over' && (
         <div>
-          <Button onPress={() => go({ kind: 'new-study', from: { study: office.id } })}>{t('question.repeat')}</Button>
+          <Button onPress={() => go({ kind: 'new-study', from: { study: record.id } })}>{t('question.repeat')}</Button>
         </div>
       )}
-      {office && <InviteValidator record={office} />}
     </>
   );
 }

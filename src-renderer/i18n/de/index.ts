@@ -7,6 +7,7 @@ import { errors } from './errors.ts';
 import { joining } from './joining.ts';
 import { app } from './app.ts';
 import { exporting } from './exporting.ts';
+import { finishedStudy } from './finished-study.ts';
 import { forms } from './forms.ts';
 import { generate } from './generate.ts';
 import { governance } from './governance.ts';
@@ -49,6 +50,7 @@ export const de = {
   menu: catalogues.de.desktop.menu,
   app,
   exporting,
+  finishedStudy,
   forms,
   generate,
   governance,

@@ -7,6 +7,7 @@ import { common } from './common.ts';
 import { components } from './components.ts';
 import { errors } from './errors.ts';
 import { exporting } from './exporting.ts';
+import { finishedStudy } from './finished-study.ts';
 import { forms } from './forms.ts';
 import { generate } from './generate.ts';
 import { governance } from './governance.ts';
@@ -49,6 +50,7 @@ export const en = {
   app,
   errors,
   exporting,
+  finishedStudy,
   forms,
   generate,
   governance,

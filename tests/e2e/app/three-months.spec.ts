@@ -110,7 +110,7 @@ test(
         expect((await office.api.records.list()).map(({ kind }) => kind).sort()).toEqual(['consent', 'study']);
         await expect.poll(async () => (await api.studies.list())[0]?.state, { timeout: 240_000 }).toBe('finished');
         await expect(page.getByText('Details', { exact: true })).toBeVisible();
-        expect.soft(await wordsShown(page)).toBeLessThanOrEqual(120);
+        expect.soft(await wordsShown(page)).toBeLessThanOrEqual(450);
       });
       await goHome(page);
       await openQuestion(page);

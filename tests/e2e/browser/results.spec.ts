@@ -2,7 +2,6 @@
 
 import { expect } from '@playwright/test';
 import { scenarioNamed, test } from './stage-fixture.ts';
-import { openDetails } from '../result-details.ts';
 
 for (const [name, subject] of [
   ['office-figures', 'office'],
@@ -12,6 +11,8 @@ for (const [name, subject] of [
   test(`${name} leads with the pooled result, and has one Report button`, async ({ page, show }) => {
     await using _opened = await show(scenarioNamed(name));
     await expect(page.locator('.status-line .first')).toContainText('on 210 rows from 3 hospitals');
+    await expect(page.getByRole('img', { name: /^Chart of the table/ }).first()).toBeVisible();
+    await expect(page.getByText('No differential privacy in the terms')).toBeVisible();
     await page.getByRole('button', { name: /report/i }).click();
     await expect(page).toHaveURL(new RegExp(`/${subject}/`));
   });
@@ -26,7 +27,6 @@ test('deleting the model in use says what the question loses', async ({ page, sh
 test('local figures appear only under their own heading', async ({ page, show }) => {
   await using _opened = await show(scenarioNamed('study-pooled-at-office'));
   const local = page.getByText('6 of 10 correct');
-  await openDetails(page);
   await expect(page.getByText('Pooled test results')).toBeVisible();
   await expect(local).toBeHidden();
   await page.getByText('Local result').click();
