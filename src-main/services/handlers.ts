@@ -361,6 +361,11 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         await enclave.vault.verifyBackup({ path: join(folder, delivered.fileName) });
         return { saved: delivered, contents };
       },
+      changePassphrase: async (input) => {
+        // A study or a prediction would go on writing with the old key.
+        if (parts.isEnclaveBusy()) throw failureFor('run-busy', 'storedDataBusy');
+        return await enclave.vault.changePassphrase(input);
+      },
       lock: async () => {
         if (parts.isEnclaveBusy()) throw failureFor('run-busy', 'lockWhileBusy');
         await tickets.dispose();

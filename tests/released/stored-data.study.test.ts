@@ -1,6 +1,6 @@
 // What a released version left on a disk opens, whole, and gives the results that it gave.
 
-import { cpSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -32,6 +32,13 @@ it.each([
   ['status server-state', { running: false }],
 ])('cloister %s', async (words, result) => {
   expect(await cloister(words)).toMatchObject({ kind: 'result', ...result });
+});
+
+it('a new passphrase replaces the key of the stored data, which the following tests then use', async () => {
+  writeFileSync(join(folder, 'next.txt'), 'another long passphrase');
+  expect(await cloister(`vault passphrase ${opened} --new-passphrase-file next.txt`)).toMatchObject({ kind: 'result' });
+  renameSync(join(folder, 'next.txt'), join(folder, 'passphrase.txt'));
+  expect(await cloister(`dataset verify pairs ${opened}`)).toMatchObject({ isWhole: true });
 });
 
 it('a stored adapter gives the same test result as before', async () => {

@@ -13,7 +13,8 @@ import type { TryTraining } from '../../src-enclave/data/registry/training-sampl
 import type { MeasureLengths } from '../../src-enclave/workflows/runs/plan/text-lengths.ts';
 import type { Detectors } from '../../src-enclave/workflows/runs/word-detectors.ts';
 import { noKeystore } from '../../src-enclave/security/storage/keystore.ts';
-import { createVault, pathsIn, vaultFolder } from '../../src-enclave/security/storage/vault.ts';
+import { pathsIn, vaultFolder } from '../../src-enclave/security/storage/vault-paths.ts';
+import { createVault } from '../../src-enclave/security/storage/vault.ts';
 
 export const passphrase = 'correct horse battery';
 

@@ -5,8 +5,14 @@ import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:cr
 import { z } from 'zod';
 import { freeWhole } from './collect-garbage.ts';
 
-export const folderKeySchema = z.strictObject({ id: z.hex().length(64), secret: z.hex().length(64) });
+const keySchema = z.strictObject({ id: z.hex().length(64), secret: z.hex().length(64) });
+/** `former` holds the keys that the folder had before the stored data's key was replaced. They only decrypt. */
+export const folderKeySchema = keySchema.extend({ former: z.array(keySchema).exactOptional() });
 export type FolderKey = z.infer<typeof folderKeySchema>;
+
+/** Returns the key, or the former one that has this ID. */
+export const keyWithId = (key: FolderKey, id: string): FolderKey | undefined =>
+  [key, ...(key.former ?? [])].find((one) => one.id === id);
 
 const magic = Buffer.from('CLFOLD01', 'latin1');
 const saltOffset = magic.length + 32;

@@ -8,6 +8,7 @@ import { Failure, translatable } from './failure.ts';
 import {
   isSealed,
   keyIdOf,
+  keyWithId,
   plainContent,
   sealedContent,
   unsealInPlace,
@@ -96,7 +97,7 @@ export function fromStored<Memory extends ArrayBufferLike>(
     ...[...folders].map(({ key }) => key),
     ...[...rootKeys].map((root) => derive(root, id.slice(0, scopeDigits))),
   ];
-  const key = known.find((one) => one.id === id);
+  const key = known.map((one) => keyWithId(one, id)).find((one) => one !== undefined);
   if (key === undefined) throw missingKey(path, known.length > 0);
   const length = unsealInPlace(key, basename(path), bytes);
   if (length === null)

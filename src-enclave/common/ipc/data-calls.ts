@@ -54,7 +54,7 @@ export const vaultCalls = {
   status: invoke(z.void(), vaultStateSchema),
   /** Unlocks the vault, or creates it if there is none. A null passphrase selects the key in the operating system's keystore. */
   unlock: invoke(z.strictObject({ passphrase: z.string().max(1024).nullable() }), vaultStateSchema),
-  /** Changes the passphrase. `current` is null if the keystore held the key. The data key stays the same. */
+  /** Changes the passphrase and replaces the data key. `current` is null if the keystore held the key. */
   changePassphrase: invoke(
     z.strictObject({ current: z.string().max(1024).nullable(), next: z.string().max(1024) }),
     vaultStateSchema,

@@ -6,7 +6,7 @@ import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { readRecords } from '../../security/ledger/read-chain.ts';
 import { listSegments } from '../../security/ledger/segments.ts';
-import { pathsIn } from '../../security/storage/vault.ts';
+import { pathsIn } from '../../security/storage/vault-paths.ts';
 
 /** A restore or a reconciliation brings in decisions whose own entries are in another log. */
 const refusingActions = /^(?:records\.withdrawn|withdrawal\.|data\.)/;

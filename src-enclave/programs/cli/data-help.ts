@@ -67,6 +67,7 @@ export const consentExamples: Examples = [
 export const vaultExamples: Examples = [
   ['vault status'],
   ['vault passphrase --passphrase-file old.txt', 'prompt for the new passphrase'],
+  ['vault passphrase --passphrase-file old.txt --new-passphrase-file new.txt'],
   ['vault backup /media/stick/backup'],
   ['vault restore /media/stick/backup'],
 ];

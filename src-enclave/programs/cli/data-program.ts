@@ -25,6 +25,7 @@ import {
   patientFlags,
   addFlags,
 } from './data-flags.ts';
+import { newPassphraseFlag } from './office-flags.ts';
 import {
   consentExamples,
   datasetExamples,
@@ -179,9 +180,9 @@ const vaultCommands: readonly CommandText[] = [
   },
   {
     name: 'passphrase',
-    summary: 'change the passphrase',
-    flags: storedFlags,
-    run: async (asked) => await (await import('./vault-commands.ts')).changePassphrase(asked),
+    summary: 'change the passphrase, and encrypt the stored data with a new key',
+    flags: [['Options:', newPassphraseFlag], ...storedFlags],
+    run: async (asked) => await (await import('./vault-commands.ts')).runPassphraseCommand(asked),
   },
   ...actions(
     [

@@ -8,12 +8,13 @@ const hospital = asks('--hospital <name>', 'name of the hospital');
 const minutes = asks('--minutes <n>', 'minutes from now; 0 stops waiting if enough hospitals are present');
 const policy = asks('--policy <file>', 'new policy file, with a higher version than the current one');
 const out = asks('--out <dir>', 'folder to save adapters in', 'results in the study folder');
+export const newPassphraseFlag: Flag = [
+  '--new-passphrase-file <file>',
+  'file whose first line is the new passphrase',
+  'asked for',
+];
 const passphrase: readonly FlagGroup[] = [
-  [
-    'Options:',
-    ['--new-passphrase-file <file>', 'file whose first line is the new passphrase', 'asked for'],
-    ['--remove', 'leave the key unprotected'],
-  ],
+  ['Options:', newPassphraseFlag, ['--remove', 'leave the key unprotected']],
   ...usual,
 ];
 

@@ -8,7 +8,7 @@ import { systemKeystore } from '../../security/storage/keystore.ts';
 import type { Passphrase } from '../../security/storage/vault-key.ts';
 import type { Wrapping } from '../../security/storage/wrapped-key.ts';
 import type { Invocation } from './invocation.ts';
-import { askPassphrase, newPassphrase, passphraseOf, readPassphrase } from './open-hospital.ts';
+import { askPassphrase, newPassphrase, newPassphraseSource, passphraseOf, readPassphrase } from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
 import { optionalText } from './read-flags.ts';
 
@@ -76,11 +76,7 @@ async function opens(folder: string, readings: readonly string[]): Promise<boole
 async function nextPassphrase(asked: Invocation): Promise<string | null> {
   const [file, removes] = [optionalText(asked.given, 'newPassphraseFile'), asked.given['remove'] === true];
   if (removes && file !== null) throw new Failure('option-invalid', 'Pass either --remove or --new-passphrase-file.');
-  if (removes) return null;
-  if (file !== null) return (await readPassphrase(file)).passphrase;
-  const prompter = terminalPrompter(asked);
-  if (prompter !== null) return await newPassphrase(prompter, 'The passphrase was not changed.');
-  throw new Failure('option-invalid', 'Run this command in a terminal, or pass --new-passphrase-file FILE.');
+  return removes ? null : await newPassphraseSource(asked)();
 }
 
 /** @throws Failure. */

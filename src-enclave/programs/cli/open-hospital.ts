@@ -115,6 +115,15 @@ export async function newPassphrase(prompter: Prompter, next: string): Promise<s
   return first;
 }
 
+/** Returns a function that reads `--new-passphrase-file`, or else prompts. @throws Failure option-invalid if neither is possible. */
+export function newPassphraseSource(asked: Invocation): () => Promise<string> {
+  const file = optionalText(asked.given, 'newPassphraseFile');
+  if (file !== null) return async () => (await readPassphrase(file)).passphrase;
+  const prompter = terminalPrompter(asked);
+  if (prompter !== null) return async () => await newPassphrase(prompter, 'The passphrase was not changed.');
+  throw new Failure('option-invalid', 'Run this command in a terminal, or pass --new-passphrase-file FILE.');
+}
+
 /** Asks for a new passphrase once more. @throws Failure option-invalid, whose message ends with `next`, if the two differ. */
 export async function confirmPassphrase(prompter: Prompter, first: string, next: string): Promise<void> {
   const second = await prompter.secret('Repeat the passphrase');

@@ -24,7 +24,7 @@ async function refusalsFor(asked: Invocation): Promise<ReadRefusals> {
   const { given, context } = asked;
   const protection = async () => {
     const { protectionOf } = await import('../../security/storage/vault-key.ts');
-    const { pathsIn, vaultFolder } = await import('../../security/storage/vault.ts');
+    const { pathsIn, vaultFolder } = await import('../../security/storage/vault-paths.ts');
     return await protectionOf(pathsIn(vaultFolder(context.dataRoot)).key);
   };
   const read: ReadRefusals = async (mayPrompt = true) =>

@@ -6,7 +6,8 @@ import { Failure } from '../../common/base/failure.ts';
 import { contentsMessages } from '../../common/i18n/backup-messages.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { makeBackup, restoreBackup } from '../../data/registry/backup.ts';
-import { noKeystore, systemKeystore } from '../../security/storage/keystore.ts';
+import { changePassphrase } from '../../data/registry/change-passphrase.ts';
+import { systemKeystore } from '../../security/storage/keystore.ts';
 import { vaultStatus } from '../../security/storage/vault.ts';
 import { localTime } from '../../reports/local-time.ts';
 import type { Invocation } from './invocation.ts';
@@ -14,7 +15,7 @@ import { optionalText } from './read-flags.ts';
 import {
   askPassphrase,
   confirmPassphrase,
-  newPassphrase,
+  newPassphraseSource,
   openStored,
   readPassphrase,
   unlockOf,
@@ -84,19 +85,15 @@ export async function showVaultStatus({ context, print }: Invocation): Promise<v
   print(status, `${sentence} ${keystore}`);
 }
 
-/** @throws Failure vault-locked, passphrase-wrong, option-invalid. */
-export async function changePassphrase(asked: Invocation): Promise<void> {
-  const prompter = terminalPrompter(asked);
-  if (prompter === null)
-    throw new Failure('option-invalid', 'Changing the passphrase requires an interactive terminal.');
-  const vault = await openStored(asked, { prompter });
+/** @throws Failure vault-locked, passphrase-wrong, option-invalid, run-busy, disk-full, no-permission. */
+export async function runPassphraseCommand(asked: Invocation): Promise<void> {
+  const { dataRoot, nowMs } = asked.context;
+  const chooseNext = newPassphraseSource(asked);
+  const vault = await openStored(asked, {});
   try {
-    await vault.protect({
-      passphrase: await newPassphrase(prompter, 'The passphrase was not changed.'),
-      keystore: noKeystore,
-    });
+    await changePassphrase(dataRoot, vault, { passphrase: await chooseNext(), keystore: systemKeystore() }, nowMs);
   } finally {
     vault.close();
   }
-  asked.print({}, [prompts.passphraseChanged, prompts.keyUnchanged]);
+  asked.print({}, [prompts.passphraseChanged, prompts.afterNewKey]);
 }

@@ -32,7 +32,7 @@ import {
 import { type HospitalEvent, type TimedEvent } from '../../common/schemas/study/hospital-events.ts';
 import { eventsOfFolder, studyEventsFile } from '../../security/storage/study-events.ts';
 import { missingKey, sealFolder } from '../../common/base/sealed-folders.ts';
-import type { FolderKey } from '../../common/base/sealed-bytes.ts';
+import { keyWithId, type FolderKey } from '../../common/base/sealed-bytes.ts';
 import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import { isPlainInStudy } from '../../security/storage/plain-files.ts';
 import {
@@ -161,7 +161,7 @@ export class HospitalFolder {
       const known = await readFolderRecord(path);
       if (known !== null) expectSameStudy(known, fresh);
       const { mode, linear, hasValidationSums, modelFor } = decodeTerms(terms);
-      const key = (known?.keyId ?? sealing.key?.id) === sealing.key?.id ? sealing.key : null;
+      const key = sealing.key && keyWithId(sealing.key, known?.keyId ?? sealing.key.id) ? sealing.key : null;
       const isLocked = key === null && known?.keyId !== undefined;
       if (key === null && ((isLocked && sealing.needsSecrets) || modelFor === 'office'))
         throw missingKey(path, sealing.key !== null);

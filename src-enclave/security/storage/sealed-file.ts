@@ -11,12 +11,16 @@ import { createSealed, readSealed } from './sealed-stream.ts';
  * Replaces the file atomically, so that a crash leaves either the old or the new version.
  * @throws Failure disk-full, no-permission.
  */
-export async function writeSealedFile(path: string, key: Uint8Array, bytes: Uint8Array): Promise<void> {
+export async function writeSealedFile(
+  path: string,
+  key: Uint8Array,
+  content: Uint8Array | AsyncIterable<Uint8Array>,
+): Promise<void> {
   const temporary = `${path}.tmp`;
   await rm(temporary, { force: true });
   const writer = await createSealed(temporary, key);
   try {
-    await writer.write(bytes);
+    for await (const piece of content instanceof Uint8Array ? [content] : content) await writer.write(piece);
     await writer.finish();
     await rename(temporary, path);
     await syncFolder(dirname(path));

@@ -20,9 +20,11 @@ import {
 } from './backup-files.ts';
 import { modelsPresent, packModels } from './backup-models.ts';
 import { releaseClosedDatabases } from './closed-databases.ts';
+import { noKeystore } from './keystore.ts';
 import type { VaultDatabase } from './vault-database.ts';
-import { readVaultFile, writeVaultFile, type Unlock, type VaultFile } from './vault-key.ts';
-import { contentIn, openVault, pathsIn, vaultFolder, type Vault } from './vault.ts';
+import { keyFileFor, readVaultFile, writeVaultFile, type Unlock, type VaultFile } from './vault-key.ts';
+import { pathsIn, vaultFolder } from './vault-paths.ts';
+import { contentIn, openVault, type Vault } from './vault.ts';
 
 /** The means of unlocking the vault, or the vault itself if this process has it open. */
 export type BackupSource = Unlock | Vault;
@@ -41,7 +43,7 @@ export async function copyVault(
 ): Promise<BackupContents> {
   const vault = 'database' in source ? source : await openVault(dataRoot, source);
   try {
-    const protection = await vault.wrappedKey(passphrase);
+    const keyFile = await keyFileFor(vault.keys, { passphrase, keystore: noKeystore });
     await mkdir(to, { mode: 0o700 }).catch((error: unknown) => {
       if (hasCode(error, 'EEXIST')) throw failureFor('run-exists', 'backupNameTaken', { name: to });
       throw error;
@@ -49,7 +51,7 @@ export async function copyVault(
     try {
       const contents = await writeBackup(dataRoot, vault, to, createdAtMs);
       await verifiedManifest(to, vault.subkey('backup'));
-      await writeVaultFile(pathsIn(to).key, { schema: 1, protection, hasManifest: true });
+      await writeVaultFile(pathsIn(to).key, { ...keyFile, hasManifest: true });
       return contents;
     } catch (error) {
       await releaseClosedDatabases();

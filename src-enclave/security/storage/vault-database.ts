@@ -2,7 +2,7 @@
 // write is on disk before the call returns. The cipher is not authenticated, so a modified page reads as damage or garbage. Data that must
 // be tamper-evident is kept in sealed files and the audit log.
 
-import { closeSync, fsyncSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, copyFileSync, fsyncSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type Database from 'libsql';
 import { z } from 'zod';
@@ -34,6 +34,47 @@ function loadSqlite(): typeof Database {
   return require('libsql');
 }
 
+type KeyedFile = { readonly path: string; readonly key: Uint8Array };
+
+const passwordOf = (key: Uint8Array): string => Buffer.from(key).toString('base64');
+
+function connect({ path, key }: KeyedFile): Database.Database {
+  // The library's types do not declare the two encryption options.
+  const options = { timeout: 5000, encryptionCipher: 'aes256cbc', encryptionKey: passwordOf(key) };
+  return new (loadSqlite())(path, options);
+}
+
+/** Prepares no statement, so that the connection is really gone afterwards (closed-databases.ts). */
+function execute(file: KeyedFile, sql: string): void {
+  const database = connect(file);
+  try {
+    database.exec(sql);
+  } finally {
+    database.close();
+  }
+}
+
+/**
+ * Copies a database that nobody has open to a file with another key. The original is left whole, without a write-ahead log.
+ * @throws Failure run-busy, run-invalid, disk-full, no-permission.
+ */
+export function copyUnderNewKey(from: KeyedFile, to: KeyedFile): void {
+  databaseGuard(words)(() => {
+    try {
+      // Only the last connection can leave WAL mode (sqlite.org/wal.html). Any other would go on using the replaced file, and miss
+      // every later withdrawal.
+      execute(from, 'pragma journal_mode = DELETE');
+    } catch (error) {
+      throw hasCode(error, 'SQLITE_BUSY') ? failureFor('run-busy', 'storedDataBusy') : error;
+    }
+    copyFileSync(from.path, to.path);
+    // An interrupted copy is never used, so it needs no journal. The pragma `rekey` belongs to SQLite3MultipleCiphers.
+    const settings = 'pragma journal_mode = OFF; pragma synchronous = FULL; pragma fullfsync = ON;';
+    execute({ path: to.path, key: from.key }, `${settings} pragma rekey = '${passwordOf(to.key)}'`);
+    execute(to, 'select count(*) from sqlite_schema');
+  });
+}
+
 /**
  * Opens or creates the database and applies pending migrations, each in its own transaction.
  * @throws Failure state-newer (the database is left unchanged), run-invalid, disk-full, no-permission, library-missing.
@@ -44,9 +85,7 @@ export function openVaultDatabase(
   steps: readonly Migration[] = migrations,
 ): VaultDatabase {
   const guarded = databaseGuard(words);
-  // The library's types do not declare the two encryption options.
-  const options = { timeout: 5000, encryptionCipher: 'aes256cbc', encryptionKey: Buffer.from(key).toString('base64') };
-  const database = guarded(() => new (loadSqlite())(path, options));
+  const database = guarded(() => connect({ path, key }));
   try {
     guarded(() => migrate(database, steps));
   } catch (error) {

@@ -1,6 +1,5 @@
-// Protects the vault's data key by wrapping it with a passphrase or with a key in the operating system's keystore. The data key is random,
-// never changes and is never written unwrapped. Without the keystore, the passphrase or a recovery code, nobody can read the vault,
-// including Cloister's makers.
+// Reads and writes the vault's key file. The data key is random, is wrapped with a passphrase or the operating system's keystore, and is
+// never written unwrapped. Without the keystore, the passphrase or a recovery code, nobody can read the vault, including Cloister's makers.
 
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
@@ -8,9 +7,11 @@ import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { failureFor, failureWith } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';
+import { keyBytes, subkeyOf, type DataKeys } from './data-keys.ts';
 import {
   bySecret,
   bySecretSchema,
+  sealedWith,
   unsealed,
   unwrapped,
   wrapKey,
@@ -18,14 +19,23 @@ import {
   type Wrapping,
 } from './wrapped-key.ts';
 
-const vaultFileSchema = z.strictObject({
-  schema: z.literal(1),
-  /** The same data key, wrapped with the code of a recovery sheet. Absent if no sheet was created. */
-  recovery: bySecretSchema.exactOptional(),
-  /** Set in a backup, so that one that has lost its manifest is not taken for that of an earlier release. */
-  hasManifest: z.literal(true).exactOptional(),
-  protection: wrappedKeySchema,
-});
+/** The file has this schema once the key was replaced. Releases up to 0.5.0 refuse it, because they would compute other pseudonyms. */
+const withFormerKeys = 2;
+
+const vaultFileSchema = z
+  .strictObject({
+    schema: z.literal([1, withFormerKeys]),
+    /** The same data key, wrapped with the code of a recovery sheet. Absent if no sheet was created for this key. */
+    recovery: bySecretSchema.exactOptional(),
+    /** Set in a backup, so that one that has lost its manifest is not taken for that of an earlier release. */
+    hasManifest: z.literal(true).exactOptional(),
+    protection: wrappedKeySchema,
+    /** The former keys, newest first, encrypted in one piece under the data key so that none can go missing unnoticed. */
+    former: z.strictObject({ nonce: z.base64(), sealed: z.base64() }).exactOptional(),
+    /** Set while some files of the vault may still have the previous key (key-change.ts). */
+    isReencrypting: z.literal(true).exactOptional(),
+  })
+  .refine(({ schema, former }) => (schema === withFormerKeys) === (former !== undefined));
 export type VaultFile = z.infer<typeof vaultFileSchema>;
 
 export type Protection = VaultFile['protection']['kind'];
@@ -47,28 +57,40 @@ export async function protectionOf(path: string): Promise<Protection | null> {
   return (await readVaultFile(path))?.protection.kind ?? null;
 }
 
-/**
- * Creates a data key and writes it in wrapped form.
- * @throws Failure option-invalid if the passphrase is too short or too long; vault-locked.
- */
-export async function createDataKey(path: string, unlock: Unlock): Promise<Buffer> {
-  const dataKey = randomBytes(32);
-  await wrapDataKey(path, dataKey, unlock);
-  return dataKey;
+/** @throws Failure option-invalid if the passphrase is too short or too long; vault-locked. */
+export async function keyFileFor([current, ...former]: DataKeys, wrapping: Wrapping): Promise<VaultFile> {
+  const protection = await wrapKey(current, wrapping);
+  if (former.length === 0) return { schema: 1, protection };
+  const joined = Buffer.concat(former);
+  const sealed = sealedWith(joined, subkeyOf(current, 'former-keys'));
+  joined.fill(0);
+  return { schema: withFormerKeys, protection, former: sealed };
 }
 
-/** Wraps the data key again, replacing the previous passphrase or keystore entry. A recovery code stays valid. */
-export async function wrapDataKey(path: string, dataKey: Uint8Array, { passphrase, keystore }: Unlock): Promise<void> {
-  const before = await readVaultFile(path);
-  const protection = await wrapKey(dataKey, { passphrase, keystore });
-  await writeVaultFile(path, { ...before, schema: 1, protection });
-  if (before?.protection.kind === 'keystore') await keystore.remove(before.protection.name);
+export type OpenedKeys = { readonly file: VaultFile; readonly keys: DataKeys };
+
+/** Creates a data key and writes it in wrapped form. @throws As `keyFileFor` does. */
+export async function createDataKey(path: string, wrapping: Wrapping): Promise<OpenedKeys> {
+  const keys: DataKeys = [randomBytes(keyBytes)];
+  const file = await keyFileFor(keys, wrapping);
+  await writeVaultFile(path, file);
+  return { file, keys };
 }
 
 /** @throws Failure vault-locked, passphrase-wrong, run-invalid, state-newer. */
-export async function openDataKey(path: string, { passphrase, otherReadings = [], keystore }: Unlock): Promise<Buffer> {
+export async function openDataKeys(path: string, unlock: Unlock): Promise<OpenedKeys> {
   const file = await readVaultFile(path);
   if (file === null) throw failureFor('vault-locked', 'vaultAbsent');
+  const current = await currentKeyOf(file, unlock);
+  if (file.former === undefined) return { file, keys: [current] };
+  const joined = unsealed(file.former, subkeyOf(current, 'former-keys')) ?? damagedVault();
+  const former = Array.from({ length: joined.length / keyBytes }, (_, at) =>
+    joined.subarray(at * keyBytes, (at + 1) * keyBytes),
+  );
+  return { file, keys: [current, ...former] };
+}
+
+async function currentKeyOf(file: VaultFile, { passphrase, otherReadings = [], keystore }: Unlock): Promise<Buffer> {
   const { protection } = file;
   const recovered = passphrase === null ? null : await openByCode(file, passphrase);
   if (recovered !== null) return recovered;
@@ -127,7 +149,7 @@ export async function readVaultFile(path: string): Promise<VaultFile | null> {
     return damagedVault();
   }
   const { data } = z.looseObject({ schema: z.number() }).safeParse(value);
-  if (data !== undefined && data.schema > 1) throw failureFor('state-newer', 'vaultKeyNewer');
+  if (data !== undefined && data.schema > withFormerKeys) throw failureFor('state-newer', 'vaultKeyNewer');
   return vaultFileSchema.safeParse(value).data ?? damagedVault();
 }
 

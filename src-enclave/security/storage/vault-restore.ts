@@ -15,16 +15,24 @@ import { damagedVersions } from './backup-checks.ts';
 import { filesIn, incompleteBackup, piecesOf, verifiedManifest, writeDurably } from './backup-files.ts';
 import { modelsPresent, unpackModels } from './backup-models.ts';
 import { releaseClosedDatabases } from './closed-databases.ts';
+import { subkeyIn, type DataKeys } from './data-keys.ts';
+import { reencryptCopy } from './key-change.ts';
 import { noKeystore } from './keystore.ts';
 import { keyFileOf, withCopy } from './vault-copy.ts';
-import { openDataKey, writeVaultFile, type Passphrase } from './vault-key.ts';
-import { contentIn, databaseKeyOf, lockVaultFolder, pathsIn, subkeyOf, vaultFolder } from './vault.ts';
+import { keyFileFor, openDataKeys, writeVaultFile, type Passphrase } from './vault-key.ts';
+import { pathsIn, vaultFolder } from './vault-paths.ts';
+import { contentIn, lockVaultFolder } from './vault.ts';
 
 export type RestoreOptions = Passphrase & {
   /** Allows the backup to replace the stored data, which is then set aside. */
   readonly mayReplace?: boolean;
   /** Given if this process has the stored data open, and so holds its lock. It is called once the backup is verified. */
   readonly closeStored?: () => Promise<void>;
+  /**
+   * The keys of that open data. If they have replaced the backup's key, the restored data gets them, so that it can read the withdrawals
+   * that were logged since, and the later runs.
+   */
+  readonly storedKeys?: DataKeys;
 };
 
 /** An attempt to open the vault creates empty folders before it has a key. */
@@ -38,7 +46,7 @@ const hasFiles = async (folder: string): Promise<boolean> => (await filesIn(fold
 export async function restoreVault(
   dataRoot: string,
   from: string,
-  { mayReplace = false, closeStored, ...passphrase }: RestoreOptions,
+  { mayReplace = false, closeStored, storedKeys, ...passphrase }: RestoreOptions,
 ): Promise<BackupContents> {
   const folder = vaultFolder(dataRoot);
   const staged = `${folder}.restoring`;
@@ -53,7 +61,7 @@ export async function restoreVault(
   try {
     if (closeStored === undefined) storedLock = await lockVaultFolder(folder);
     await expectReplaceable();
-    contents = await stageBackup(dataRoot, from, staged, passphrase);
+    contents = await stageBackup(dataRoot, from, staged, passphrase, storedKeys);
     await closeStored?.();
     storedLock ??= await lockVaultFolder(folder);
     await moveAway(folder, storedLock);
@@ -83,16 +91,19 @@ async function stageBackup(
   from: string,
   folder: string,
   passphrase: Passphrase,
+  storedKeys: DataKeys | undefined,
 ): Promise<BackupContents> {
   const staged = pathsIn(folder);
   const { hasManifest, ...keyFile } = await keyFileOf(from);
-  const dataKey = await openDataKey(pathsIn(from).key, { ...passphrase, keystore: noKeystore });
-  const subkey = (purpose: string): Uint8Array => subkeyOf(dataKey, purpose);
+  const unlock = { ...passphrase, keystore: noKeystore };
+  const { keys } = await openDataKeys(pathsIn(from).key, unlock);
+  const newerKeys = storedKeys?.slice(1).some((former) => former.equals(keys[0])) ? storedKeys : null;
+  const subkey = (purpose: string): Uint8Array => subkeyIn(keys, purpose);
   await clear(folder);
   for (const file of await filesIn(from)) await writeDurably(join(folder, file), piecesOf(join(from, file)));
   const manifest = hasManifest ? await verifiedManifest(folder, subkey('backup')) : null;
-  const recovery = manifest?.recovery ?? keyFile.recovery;
-  const contents = await withCopy(staged.database, databaseKeyOf(dataKey), async (database) => {
+  const recovery = newerKeys === null ? (manifest?.recovery ?? keyFile.recovery) : undefined;
+  const contents = await withCopy(staged.database, subkey('database'), async (database) => {
     const damaged = await damagedVersions(database, await contentIn(folder, { subkey }));
     // Only a manifest can show that rows were already unreadable when the backup was made.
     const lost = manifest === null && damaged.find(({ isKnown }) => !isKnown);
@@ -101,7 +112,9 @@ async function stageBackup(
     return { ...modelsPresent(database, dataRoot), damaged, hasRecoverySheet: recovery !== undefined };
   });
   for (const name of ['manifest', 'models']) await rm(join(folder, name), { recursive: true, force: true });
-  await writeVaultFile(staged.key, { ...keyFile, ...(recovery && { recovery }) });
+  if (newerKeys !== null) await reencryptCopy(folder, keys[0], newerKeys[0]);
+  const restoredKeyFile = newerKeys === null ? keyFile : await keyFileFor(newerKeys, unlock);
+  await writeVaultFile(staged.key, { ...restoredKeyFile, ...(recovery && { recovery }) });
   return { ...contents, ...(manifest?.createdAtMs !== undefined && { createdAtMs: manifest.createdAtMs }) };
 }
 

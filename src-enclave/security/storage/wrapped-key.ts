@@ -11,7 +11,7 @@ const scryptCost = { N: 131_072, r: 8, p: 1 } as const;
 export const minPassphraseLength = 12;
 const maxPassphraseLength = 1024;
 
-export const sealedKeySchema = z.strictObject({
+const sealedKeySchema = z.strictObject({
   nonce: z.base64().length(16),
   /** The encrypted 32-byte key and its 16-byte tag. */
   sealed: z.base64().length(64),
@@ -52,7 +52,7 @@ async function byKeystore(key: Uint8Array, keystore: Keystore): Promise<WrappedK
 }
 
 /** @throws Failure option-invalid if the passphrase is too short or too long. */
-export async function byPassphrase(key: Uint8Array, passphrase: string): Promise<WrappedKey> {
+async function byPassphrase(key: Uint8Array, passphrase: string): Promise<WrappedKey> {
   if (passphrase.length < minPassphraseLength || passphrase.length > maxPassphraseLength)
     throw failureFor('option-invalid', 'passphraseLength', {
       min: String(minPassphraseLength),
@@ -104,8 +104,8 @@ export function unsealed({ nonce, sealed }: SealedKey, wrapping: Uint8Array): Bu
   const bytes = Buffer.from(sealed, 'base64');
   try {
     const decipher = createDecipheriv('aes-256-gcm', wrapping, Buffer.from(nonce, 'base64'), { authTagLength: 16 });
-    decipher.setAuthTag(bytes.subarray(32));
-    return Buffer.concat([decipher.update(bytes.subarray(0, 32)), decipher.final()]);
+    decipher.setAuthTag(bytes.subarray(-16));
+    return Buffer.concat([decipher.update(bytes.subarray(0, -16)), decipher.final()]);
   } catch {
     return null;
   }

@@ -9,12 +9,12 @@ import { Note } from '../../components/note.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { describeFailure, failureOf } from '../../app/failures.ts';
+import { detailOf, failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { BackupButton } from '../data/backup-dialogs.tsx';
-import { RecoverySheetButton } from '../data/recovery-sheet.tsx';
+import { offerRecoverySheet, RecoverySheetButton } from '../data/recovery-sheet.tsx';
 import { PassphraseField, minPassphraseLength } from '../data/passphrase-field.tsx';
 import { chooseForTestRun } from '../test-run/test-run-store.ts';
 
@@ -88,6 +88,7 @@ function NewPassphrase({ hasOldPassphrase }: { readonly hasOldPassphrase: boolea
     setFailure(null);
     try {
       await api.vault.changePassphrase({ current: hasOldPassphrase ? current : null, next });
+      offerRecoverySheet(true);
       setOpen(false);
       setTyped({ current: '', next: '', again: '' });
       toasts.show({ message: t('settings.stored.changed') });
@@ -104,7 +105,7 @@ function NewPassphrase({ hasOldPassphrase }: { readonly hasOldPassphrase: boolea
         </Button>
       </div>
     );
-  const failed = failure === null ? undefined : describeFailure(t, failure).title;
+  const failed = failure === null ? undefined : detailOf(failure);
   const isWrong = failure?.code === 'passphrase-wrong';
   return (
     <Form
@@ -114,7 +115,7 @@ function NewPassphrase({ hasOldPassphrase }: { readonly hasOldPassphrase: boolea
         if (!isShort && next === again) void change();
       }}
     >
-      <p>{t('settings.stored.keyUnchanged')}</p>
+      <p>{t('settings.stored.newKey')}</p>
       {hasOldPassphrase ? (
         <PassphraseField
           label={t('settings.stored.current')}

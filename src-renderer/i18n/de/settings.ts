@@ -154,8 +154,9 @@ export const settings: Texts<typeof english> = {
     change: 'Passphrase ändern …',
     set: 'Stattdessen Passphrase verwenden …',
     current: 'Bisherige Passphrase',
-    changed: catalogues.de.prompts.passphraseChanged,
-    keyUnchanged: catalogues.de.prompts.keyUnchanged,
+    changed: `${catalogues.de.prompts.passphraseChanged} Erstellen Sie eine neue Sicherung.`,
+    newKey:
+      'Eine neue Passphrase ersetzt auch den Schlüssel. Eine frühere Sicherung öffnet daher nichts, was Sie später speichern. Erstellen Sie danach eine neue Sicherung und ein neues Wiederherstellungsblatt, denn das frühere Blatt gilt nicht mehr.',
     absent: 'Es sind noch keine Daten gespeichert.',
     offer: 'Wenn Sie die Passphrase vergessen, entsperrt nur ein Wiederherstellungsblatt Ihre Daten.',
     notNow: 'Nicht jetzt',

@@ -146,8 +146,9 @@ export const settings = defineTexts({
     change: 'Change passphrase…',
     set: 'Use a passphrase instead…',
     current: 'Current passphrase',
-    changed: catalogues.en.prompts.passphraseChanged,
-    keyUnchanged: catalogues.en.prompts.keyUnchanged,
+    changed: `${catalogues.en.prompts.passphraseChanged} Make a new backup.`,
+    newKey:
+      'A new passphrase also replaces the encryption key, so an earlier backup opens nothing that you store later. Afterwards, make a new backup and a new recovery sheet, because the earlier sheet stops working.',
     absent: 'No data is stored yet.',
     offer: 'If you forget the passphrase, only a recovery sheet can unlock your data.',
     notNow: 'Not now',

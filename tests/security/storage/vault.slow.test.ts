@@ -80,7 +80,7 @@ describe('a vault', () => {
     expect(keystore.entries.size).toBe(1);
     const vault = await openVault(root, { passphrase: null, keystore });
     const before = Buffer.from(vault.subkey('person-key')).toString('hex');
-    await vault.protect({ passphrase, keystore });
+    await vault.replaceKey({ passphrase, keystore });
     vault.close();
     expect(keystore.entries.size).toBe(0);
     const again = await openVault(root, byPassphrase);
@@ -88,7 +88,7 @@ describe('a vault', () => {
     again.close();
   });
 
-  it('opens with its newest recovery code, even if the keystore is lost or the passphrase changes', async () => {
+  it('opens with its newest recovery code, even if the keystore is lost, until the passphrase changes', async () => {
     const keystore = memoryKeystore();
     const vault = await createVault(root, { passphrase: null, keystore });
     const first = await vault.makeRecoveryCode();
@@ -99,10 +99,9 @@ describe('a vault', () => {
     keystore.entries.clear();
     await expect(openVault(root, { passphrase: first, keystore })).rejects.toMatchObject({ code: 'vault-locked' });
     const opened = await openVault(root, { passphrase: code.toLowerCase().replaceAll('-', ' '), keystore });
-    await opened.protect(byPassphrase);
-    opened.close();
-    for (const secret of [passphrase, code])
-      (await openVault(root, { passphrase: secret, keystore: noKeystore })).close();
+    await opened.replaceKey(byPassphrase);
+    (await openVault(root, byPassphrase)).close();
+    await expect(openVault(root, { passphrase: code, keystore })).rejects.toMatchObject({ code: 'passphrase-wrong' });
   });
 
   it('refuses a key file that is damaged or newer, and touches nothing', async () => {
@@ -111,7 +110,7 @@ describe('a vault', () => {
     const text = await readFile(path, 'utf8');
     await writeFile(path, text.slice(0, 40));
     await expect(openVault(root, byPassphrase)).rejects.toMatchObject({ code: 'run-invalid' });
-    await writeFile(path, text.replace('"schema": 1', '"schema": 2'));
+    await writeFile(path, text.replace('"schema": 1', '"schema": 3'));
     await expect(openVault(root, byPassphrase)).rejects.toMatchObject({ code: 'state-newer' });
     // Parameters that would take all memory are not tried.
     await writeFile(path, text.replace('131072', '1073741824'));

@@ -18,6 +18,8 @@ export const backupFailures = {
   releaseAfterRestore: 'Dieses Modell darf den Computer noch nicht verlassen. {{why}}',
   lockWhileBusy:
     'Cloister trainiert noch, berechnet Vorhersagen oder fügt ein Modell hinzu. Halten Sie diese Arbeit an oder warten Sie ihr Ende ab, und sperren Sie dann die gespeicherten Daten.',
+  keyChangeUnfinished:
+    'Die neue Passphrase gilt, aber noch nicht alle gespeicherten Daten haben ihren neuen Schlüssel. Sorgen Sie dafür, dass der Datenträger freien Platz hat und beschreibbar ist. Entsperren Sie die Daten dann mit der neuen Passphrase, um die Änderung abzuschließen.',
   storedDataBusy:
     'Ein Lauf oder eine Studie verwendet die gespeicherten Daten. Beenden Sie diese Arbeit und versuchen Sie es erneut.',
   studyModelOnly:

@@ -5,9 +5,9 @@ export const prompts = {
   noOther: 'Mir ist keine andere Angabe darin bekannt, die eine Person erkennbar machen könnte.',
   secondSteward: 'Unterschrift der zweiten datenverantwortlichen Person (Name)',
   stopped: 'Abgebrochen. Ihre bisherigen Eingaben sind gespeichert.',
-  passphraseChanged: 'Die Passphrase wurde geändert.',
-  keyUnchanged:
-    'Eine neue Passphrase ersetzt den Schlüssel nicht. Eine frühere Sicherung oder Kopie des Datenordners öffnet zusammen mit ihrer Passphrase auch später gespeicherte Daten. Erstellen Sie eine neue Sicherung und vernichten Sie die früheren Kopien. Könnte jemand anderes eine besitzen, beginnen Sie mit neuen gespeicherten Daten, wie es die Anleitung „Withdrawals and backups“ beschreibt.',
+  passphraseChanged: 'Die Passphrase wurde geändert, und die gespeicherten Daten haben einen neuen Schlüssel.',
+  afterNewKey:
+    'Erstellen Sie eine neue Sicherung, und speichern Sie in der App ein neues Wiederherstellungsblatt. Ein früheres Blatt gilt nicht mehr. Eine frühere Sicherung öffnet weiterhin ihren eigenen Inhalt, aber nichts, was Sie ab jetzt speichern.',
   passphraseWrong: 'Die Passphrase für die gespeicherten Daten ist falsch.',
   backup: {
     includes:

@@ -7,6 +7,6 @@ export const recovery = {
   code: 'Wiederherstellungscode',
   use: 'Geben Sie den Code ein, wenn Cloister nach der Passphrase fragt. Bindestriche sowie Groß- und Kleinschreibung spielen keine Rolle.',
   keep: 'Drucken Sie diese Seite, legen Sie sie dorthin, wo das Krankenhaus seine Schlüssel verwahrt, und löschen Sie die Datei. Wer den Code und den Computer hat, kann die Daten lesen.',
-  ends: 'Ein neues Wiederherstellungsblatt macht diesen Code ungültig, eine neue Passphrase dagegen nicht.',
+  ends: 'Ein neues Wiederherstellungsblatt oder eine neue Passphrase macht diesen Code ungültig.',
   none: 'Gehen Passphrase, Schlüsselspeicher und dieses Blatt alle verloren, kann niemand die Daten wiederherstellen, auch die Entwickler von Cloister nicht.',
 };

@@ -18,6 +18,8 @@ export const backupFailures = {
   releaseAfterRestore: 'This model cannot leave the computer yet: {{why}}',
   lockWhileBusy:
     'Cloister is still training, predicting or adding a model. Pause that work or wait for its end, and then lock the stored data.',
+  keyChangeUnfinished:
+    'The new passphrase is set, but not all stored data has its new key yet. Make sure that the disk has free space and can be written to. Then unlock the data with the new passphrase, which finishes the change.',
   storedDataBusy: 'A run or study is using the stored data. Stop it, then try again.',
   studyModelOnly:
     'A backup restored this study’s model, but not the keys and progress that are needed to take part. Replace the study’s folder with the original one, or ask the study office to free this hospital’s place and join with a new folder.',

@@ -5,9 +5,9 @@ export const prompts = {
   noOther: 'I know of no other information here that could identify a person.',
   secondSteward: 'Signature of the second data steward (name)',
   stopped: 'Stopped. The answers that you have entered are saved.',
-  passphraseChanged: 'The passphrase has been changed.',
-  keyUnchanged:
-    'A new passphrase does not replace the encryption key. An earlier backup or copy of the data folder, together with its passphrase, also opens what you store later. Make a new backup, and destroy the earlier copies. If somebody else may have one, start again with new stored data, as the guide “Withdrawals and backups” describes.',
+  passphraseChanged: 'The passphrase has been changed, and the stored data has a new key.',
+  afterNewKey:
+    'Make a new backup, and save a new recovery sheet in the app. An earlier sheet no longer works. An earlier backup still opens what it holds, but nothing that you store from now on.',
   passphraseWrong: 'Incorrect passphrase for the stored data.',
   backup: {
     includes:

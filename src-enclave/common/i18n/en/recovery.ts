@@ -7,6 +7,6 @@ export const recovery = {
   code: 'Recovery code',
   use: 'Enter the code when Cloister asks for the passphrase. Dashes and capitalisation do not matter.',
   keep: 'Print this page, store it where the hospital keeps its keys, and delete the file. Anyone who has the code and the computer can read the data.',
-  ends: 'Creating a new recovery sheet invalidates this code. Changing the passphrase does not.',
+  ends: 'A new recovery sheet or a new passphrase invalidates this code.',
   none: 'If the passphrase, the system keystore and this sheet are all lost, nobody can recover the data, not even Cloister’s developers.',
 } as const;

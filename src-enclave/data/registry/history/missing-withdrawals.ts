@@ -11,7 +11,10 @@ import { recordChange } from './record-change.ts';
 import type { LastingEntry } from './stored-history.ts';
 
 /** An entry concerns only what is older than itself, because the log may also describe stored data that was lost and set up again. */
-export function applyBareEntry(vault: Vault, { atMs, event: { action, outcome, object, ids } }: LastingEntry): void {
+export function applyBareEntry(
+  vault: Vault,
+  { origin, atMs, event: { action, outcome, object, ids } }: LastingEntry,
+): void {
   if (outcome !== 'done') return;
   if (action === 'consent.withdrawn' && object) {
     const sql = `select id from record where id = ? and kind = 'consent' and added_at_ms <= ?`;
@@ -26,6 +29,7 @@ export function applyBareEntry(vault: Vault, { atMs, event: { action, outcome, o
   };
   if (action === 'records.withdrawn' && ids?.['certificate']) note('withdrawal', ids['certificate']);
   if (action === 'decisions.recorded' && ids?.['refusals']) note('withdrawal', ids['refusals']);
+  if (action === 'letters.erased') note('withdrawal', `erasure-${origin.slice(0, 8)}`);
   if (action === 'dataset.removed' && object) note('erasure', object.id);
 }
 

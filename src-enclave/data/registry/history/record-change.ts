@@ -2,7 +2,7 @@
 // with a key of the stored data, and counts from the moment at which that entry is on disk.
 
 import { Failure } from '../../../common/base/failure.ts';
-import { plainContent, sealedContent, unsealInPlace } from '../../../common/base/sealed-bytes.ts';
+import { keyIdOf, keyWithId, plainContent, sealedContent, unsealInPlace } from '../../../common/base/sealed-bytes.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import { readAttachment } from '../../../security/ledger/attachments.ts';
@@ -52,14 +52,16 @@ async function appendWith({ vault, log }: Stores, event: AuditEvent, change: Cha
 }
 
 /**
- * Returns null if the entry has no attachment, or if that is lost or belongs to other stored data.
+ * Returns null if the entry has no attachment, or if that is lost, belongs to other stored data, or has a key that replaced this data's.
  * @throws Failure state-newer, no-permission.
  */
 export async function attachedChange(vault: Vault, folder: string, { event }: LastingEntry): Promise<Change | null> {
   const hash = event.hashes?.['attachment'];
   const bytes = hash === undefined ? null : await readAttachment(folder, hash);
-  const length = bytes && unsealInPlace(keyOf(vault), event.action, bytes);
-  if (bytes === null || length === null) return null;
+  const key = bytes && keyWithId(keyOf(vault), keyIdOf(bytes));
+  if (bytes === null || !key) return null;
+  const length = unsealInPlace(key, event.action, bytes);
+  if (length === null) return null;
   const { data } = changeSchema.safeParse(JSON.parse(bytes.toString('utf8', 0, length)));
   if (data === undefined) throw newerChain();
   return data;

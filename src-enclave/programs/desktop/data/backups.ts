@@ -1,4 +1,4 @@
-// Handles the app's calls that back up the stored data, restore it, or set it aside. None of them deletes stored data.
+// Handles the app's calls that back up the stored data, restore it, replace its key, or set it aside. None of them deletes stored data.
 
 import { dataFolders } from '../../../common/base/data-root.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
@@ -24,7 +24,10 @@ type BackupOptions = {
   readonly onChanged: () => Promise<void>;
 };
 
-type BackupHandlers = Pick<Handlers<EnclaveContract>['vault'], 'backUp' | 'verifyBackup' | 'restore' | 'setAside'>;
+type BackupHandlers = Pick<
+  Handlers<EnclaveContract>['vault'],
+  'backUp' | 'verifyBackup' | 'restore' | 'changePassphrase' | 'setAside'
+>;
 
 export function backupHandlers({ dataRoot, vault, nowMs, endWork, onChanged }: BackupOptions): BackupHandlers {
   const log = async (action: 'key.created' | 'settings.changed', id: string): Promise<void> => {
@@ -62,8 +65,14 @@ export function backupHandlers({ dataRoot, vault, nowMs, endWork, onChanged }: B
     verifyBackup: async ({ path }) => await verifyBackup(vault.expectOpen().vault, path),
     restore: async ({ path, passphrase }) => {
       const closeStored = async (): Promise<void> => await vault.close();
-      const options = { passphrase, mayReplace: true, ...(vault.data !== null && { closeStored }) };
+      const stored = vault.data && { closeStored, storedKeys: vault.data.vault.keys };
+      const options = { passphrase, mayReplace: true, ...stored };
       return await whileIdle(async () => await restoreBackup(dataRoot, path, options, nowMs));
+    },
+    changePassphrase: async ({ current, next }) => {
+      // Access to an unlocked window must not be enough to change the passphrase.
+      await vault.expectPassphrase(current);
+      return await whileIdle(async () => await vault.changePassphrase(current, next));
     },
     setAside: async () =>
       await whileIdle(async () => {

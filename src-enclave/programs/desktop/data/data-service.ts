@@ -199,7 +199,6 @@ export function createDataService(options: DataServiceOptions): DataService {
           changed();
           return state;
         },
-        changePassphrase: async ({ current, next }) => await vault.changePassphrase(current, next),
         saveRecoverySheet: async ({ folder, language }) => {
           const { vault: stored, log } = vault.expectOpen();
           return await saveRecoverySheet(folder, language, { vault: stored, log, nowMs });

@@ -5,10 +5,13 @@ import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { VaultState } from '../../../common/schemas/datasets/data-view.ts';
+import { changePassphrase } from '../../../data/registry/change-passphrase.ts';
 import { openHospitalData, type HospitalData } from '../../../data/registry/hospital-data.ts';
+import { forgetKeys } from '../../../security/storage/data-keys.ts';
 import type { Keystore } from '../../../security/storage/keystore.ts';
-import { createVault, openVault, pathsIn, vaultFolder, vaultStatus } from '../../../security/storage/vault.ts';
-import { openDataKey } from '../../../security/storage/vault-key.ts';
+import { createVault, openVault, vaultStatus } from '../../../security/storage/vault.ts';
+import { openDataKeys } from '../../../security/storage/vault-key.ts';
+import { pathsIn, vaultFolder } from '../../../security/storage/vault-paths.ts';
 
 type DataVaultOptions = {
   readonly dataRoot: string;
@@ -74,20 +77,32 @@ export class DataVault {
     return state;
   }
 
-  /** @throws Failure vault-locked, passphrase-wrong, option-invalid for a passphrase that is too short. */
-  async changePassphrase(current: string | null, next: string): Promise<VaultState> {
+  /** Verifies the passphrase of the open data. @throws Failure vault-locked, passphrase-wrong. */
+  async expectPassphrase(passphrase: string | null): Promise<void> {
     const { dataRoot, keystore } = this.#options;
+    this.expectOpen();
+    forgetKeys((await openDataKeys(pathsIn(vaultFolder(dataRoot)).key, { passphrase, keystore })).keys);
+  }
+
+  /**
+   * Replaces the passphrase and the key, and opens the data again. Nothing may be using it.
+   * @throws Failure vault-locked, option-invalid for a passphrase that is too short, run-busy, disk-full, no-permission.
+   */
+  async changePassphrase(current: string | null, next: string): Promise<VaultState> {
+    const { dataRoot, keystore, nowMs } = this.#options;
+    const reopen = async (passphrase: string | null): Promise<void> =>
+      await this.#open(await openVault(dataRoot, { passphrase, keystore }));
     await this.#inTurn(async () => {
-      const { vault, log } = this.expectOpen();
-      // Verify the current passphrase, so that access to an unlocked window is not enough to change it.
-      (await openDataKey(pathsIn(vaultFolder(dataRoot)).key, { passphrase: current, keystore })).fill(0);
-      await log.append({
-        action: 'settings.changed',
-        role: 'steward',
-        outcome: 'done',
-        object: { kind: 'setting', id: 'passphrase' },
-      });
-      await vault.protect({ passphrase: next, keystore });
+      const data = this.expectOpen();
+      this.#data = null;
+      try {
+        await changePassphrase(dataRoot, data.vault, { passphrase: next, keystore }, nowMs).finally(() => data.close());
+      } catch (error) {
+        // If the new passphrase is already in force, the data stays locked until the user enters it.
+        await reopen(current).catch(() => {});
+        throw error;
+      }
+      await reopen(next);
     });
     return await this.state();
   }

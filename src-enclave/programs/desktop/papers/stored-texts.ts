@@ -12,15 +12,29 @@ import {
   writePaperTexts,
 } from '../../../workflows/host/paper-texts.ts';
 import type { PaperTexts } from '../../../common/schemas/results/paper.ts';
+import { hasCode } from '../../../common/base/failure.ts';
+import { subkeyOf } from '../../../security/storage/data-keys.ts';
 import { readSealedFile, writeSealedFile } from '../../../security/storage/sealed-file.ts';
 import type { DataVault } from '../data/data-vault.ts';
 
 const sealedFile = (folder: string): string => join(folder, 'report-texts.sealed');
-const keyOf = (vault: DataVault): Uint8Array => vault.expectOpen().vault.subkey('report-texts');
+const purpose = 'report-texts';
+const keyOf = (vault: DataVault): Uint8Array => vault.expectOpen().vault.subkey(purpose);
+
+/** Texts that were saved before the stored data's key was replaced still have a former key. */
+async function readWithAnyKey(path: string, vault: DataVault): Promise<Buffer | null> {
+  for (const former of vault.expectOpen().vault.keys.slice(1))
+    try {
+      return await readSealedFile(path, subkeyOf(former, purpose));
+    } catch (error) {
+      if (!hasCode(error, 'dataset-damaged')) throw error;
+    }
+  return await readSealedFile(path, keyOf(vault));
+}
 
 /** @throws Failure vault-locked if the texts are encrypted; dataset-damaged, run-invalid. */
 export async function readTexts(folder: string, vault: DataVault): Promise<PaperTexts> {
-  const sealed = existsSync(sealedFile(folder)) ? await readSealedFile(sealedFile(folder), keyOf(vault)) : null;
+  const sealed = existsSync(sealedFile(folder)) ? await readWithAnyKey(sealedFile(folder), vault) : null;
   return sealed === null ? await readPaperTexts(folder) : decodePaperTexts(sealed.toString('utf8'));
 }
 
