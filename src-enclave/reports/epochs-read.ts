@@ -16,15 +16,18 @@ const rounded = (epochs: number): number => Math.round(10 * epochs) / 10;
 
 export class EpochsRead {
   #last: Step | null = null;
+  #hasRestarted = false;
   /** The steps of each attempt that collapsed, by its last learning rate, which a resumed run repeats. */
   readonly #discarded = new Map<number, number>();
   /** `epochs` is NaN if a step did not record its rows. */
   readonly #byHospital = new Map<string, { readonly step: number; readonly epochs: number }>();
 
   apply(event: RunEvent): void {
-    if (event.kind === 'warning' && event.code === 'begun-again' && this.#last?.hospital === null)
-      this.#discarded.set(this.#last.learningRate, this.#last.step);
+    if (event.kind === 'warning' && event.code === 'begun-again') this.#hasRestarted = true;
     if (event.kind !== 'step' || (event.setting !== 'train' && event.setting !== 'federated')) return;
+    if (this.#hasRestarted && this.#last?.hospital === null)
+      this.#discarded.set(this.#last.learningRate, this.#last.step - event.step + 1);
+    this.#hasRestarted = false;
     this.#last = event;
     if (event.hospital === null) return;
     const { step = 0, epochs = 0 } = this.#byHospital.get(event.hospital) ?? {};

@@ -170,6 +170,20 @@ describe('synchronous training (FedSGD)', () => {
       expect(rates.get(150)).toBeCloseTo((rates.get(50) ?? 0) / 3, 10);
     });
 
+    it('returns to the published model after a divergence in a later round, and repeats no step', async () => {
+      const watched: SteppingPlan = { ...plan, restarts: undefined, divergence: 'rise' };
+      const coordinator = new FedSgdCoordinator({ ...options(fakeClock(), null), stepping: watched });
+      const told = await learn(coordinator, (step) =>
+        coordinator.snapshot().state.round === 2 && step < 40 ? 2 : 0.2,
+      );
+      expect(told.filter(({ kind }) => kind === 'begun-again')).toEqual([
+        { kind: 'begun-again', round: 2, steps: 125 },
+      ]);
+      expect(told.filter(({ kind }) => kind === 'step-completed')).toHaveLength(2 * 120);
+      expect(told.filter(({ kind }) => kind === 'warning')).toHaveLength(3);
+      expect(rates.get(6)).toBeCloseTo((rates.get(5) ?? 0) / 3, 2);
+    });
+
     it('restarts no more often than the plan allows, and not at all if the model is learning', async () => {
       expect((await learn(start(), () => 0.5)).some(({ kind }) => kind === 'begun-again')).toBe(false);
       const told = await learn(start(), () => knowsNothing);

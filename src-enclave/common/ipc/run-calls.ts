@@ -35,7 +35,7 @@ const trainingMethodSchema = z.discriminatedUnion('kind', [
   }),
   z.strictObject({
     kind: z.literal('split'),
-    /** The number of layers that stay at the hospitals. Null means half of the layers. */
+    /** The number of layers that stay at the hospitals. Null means `defaultCut`. */
     cut: z.int().min(1).max(1000).nullable(),
     /** The fraction of the base model's attention heads and weight rows that the server trains besides the adapter. Null means none. */
     spf: z.number().min(0.01).max(1).nullable(),

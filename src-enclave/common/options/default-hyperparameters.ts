@@ -2,7 +2,7 @@
 // number of rows.
 
 import type { AdapterKind, Task } from '../schemas/results/run-events.ts';
-import { isGenerative, specOf } from '../schemas/tasks/index.ts';
+import { isGenerative, specOf, supports } from '../schemas/tasks/index.ts';
 import { isClinicalClassifier } from './built-in-models.ts';
 import { adapterOptions } from './table.ts';
 import { currentTuningPolicy, taskDefaults, type RecordedPolicy, tuningConstants } from './tuning-policy.ts';
@@ -29,6 +29,14 @@ export function defaultHyperparameters(
 export function defaultVirtualTokens(task: Task, adapter: AdapterKind): number {
   const ofTask = adapter === 'prefix' ? specOf(task).defaults.prefixTokens : undefined;
   return ofTask ?? adapterOptions.virtualTokens.default;
+}
+
+/**
+ * Returns the number of layers that the hospitals compute in split training. Entity and generative models lose accuracy with every frozen
+ * layer, whereas a classifier does as well with half of them, in less time (docs/reference/accuracy.md).
+ */
+export function defaultCut(task: Task, layers: number): number {
+  return Math.max(1, Math.floor(layers / (supports(task, 'head-first') ? 2 : 8)));
 }
 
 type Targets = 'all' | readonly string[];

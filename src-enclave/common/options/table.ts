@@ -322,7 +322,7 @@ export const simulationOptions = {
   ),
   cut: whole(0, 1000, 'number of lower layers to freeze; with --method split, hospitals compute these layers', {
     value: '<layers>',
-    otherwise: 'none; half of the layers with --method split',
+    otherwise: 'none; with --method split, an eighth of the layers, or half for a classifier',
   }),
   ...federationOptions,
   hospitals: whole(1, 1000, 'number of virtual hospitals', { default: 4, form: { min: 2, max: 8 } }),

@@ -53,6 +53,17 @@ export const tuningConstants = {
      */
     collapsedNormRatio: 0.6,
   },
+  divergence: {
+    /** The number of steps over which the loss is averaged. */
+    interval: 25,
+    /** Training has diverged if an interval's loss exceeds the lowest earlier one by this factor and then by this margin. */
+    rise: { times: 1.5, more: 0.15 },
+    /**
+     * From steps 26–75 to steps 101–150, a healthy entity model's loss falls by 30% or more, and a diverged one's not at all. A model that
+     * starts from an earlier adapter has no initial drop, and may rightly stay where it is.
+     */
+    plateau: { ratio: 0.9, initialRatio: 1.1, minLoss: 0.2 },
+  },
   adaptiveLength: {
     /** These three thresholds say how much is left to learn, as fractions of the label prior's loss. */
     nothingLeft: 0.02,
@@ -116,6 +127,8 @@ type TuningPolicy = {
   readonly skipsSingleStepWarmup?: true;
   /** True if a generative model computes the common beginning of a batch's texts once, which gives it one dropout mask. */
   readonly sharesPrefix?: true;
+  /** True if the learning rates are lowered when the training loss shows a divergence, in every mode with a single optimiser. */
+  readonly detectsDivergence?: true;
   /** The defaults of entity recognition, where they differ from today's. */
   readonly entityDefaults: Partial<TaskDefaults>;
 };
@@ -175,16 +188,19 @@ const policy5: TuningPolicy = {
   hasEqualEpochs: true,
   skipsSingleStepWarmup: true,
   sharesPrefix: true,
-  entityDefaults: {},
+  entityDefaults: { prefixRate: 0.1 },
 };
 
+const policy6: TuningPolicy = { ...policy5, detectsDivergence: true, entityDefaults: {} };
+
 /** Runs and studies record their policy's number. The first two policies are told apart by the linear stage's `revision`. */
-export const currentTuningPolicy = 5;
-export const tuningPolicySchema = z.literal([3, 4, currentTuningPolicy]).optional();
+export const currentTuningPolicy = 6;
+export const tuningPolicySchema = z.literal([3, 4, 5, currentTuningPolicy]).optional();
 export type RecordedPolicy = Revised & { readonly tuningPolicy?: z.infer<typeof tuningPolicySchema> };
 
 /** Returns the policy that a run or study began with. */
 export function policyOf({ tuningPolicy, revision }: RecordedPolicy): TuningPolicy {
+  if (tuningPolicy === 6) return policy6;
   if (tuningPolicy === 5) return policy5;
   if (tuningPolicy === 4) return policy4;
   if (tuningPolicy === 3) return policy3;
@@ -192,7 +208,7 @@ export function policyOf({ tuningPolicy, revision }: RecordedPolicy): TuningPoli
 }
 
 /** Returns the policy of a new run or study. Classifiers stay with policy 3, because the later ones do not concern them. */
-export const newPolicyFor = (task: Task): 3 | 5 => (supports(task, 'head-first') ? 3 : currentTuningPolicy);
+export const newPolicyFor = (task: Task): 3 | 6 => (supports(task, 'head-first') ? 3 : currentTuningPolicy);
 
 /** Returns a task's defaults under the policy that a run or study began with. */
 export function taskDefaults(recorded: RecordedPolicy & { readonly task: Task }): TaskDefaults {

@@ -53,7 +53,7 @@ export function rateOfStep(
   { round, rounds, warmupFraction }: Rounds & { readonly warmupFraction: number },
 ): number {
   const ownBegin = round === 1 ? begunAfter : 0;
-  const share = (step - 1 - ownBegin) / (steps - ownBegin);
+  const share = Math.max(0, step - 1 - ownBegin) / Math.max(1, steps - ownBegin);
   const place = (round - 1 + share) * planned;
   return rateAfterRestarts(
     rateShare * scheduleFactor(linearSchedule(rounds * planned, warmupFraction), place),

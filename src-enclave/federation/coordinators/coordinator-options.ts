@@ -2,6 +2,7 @@
 // synchronous training.
 
 import type { Clock } from '../../common/base/clock.ts';
+import type { DivergenceCheck } from '../../ml/training/divergence.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { AggregationRule } from '../../common/wire/aggregation-rule.ts';
 import type { HeadSteps } from '../../common/schemas/results/run-events.ts';
@@ -62,6 +63,9 @@ export type SteppingPlan = {
   readonly weightDecay?: number | undefined;
   /** The maximum number of restarts with lower learning rates if the model learns nothing. The default is 0. */
   readonly restarts?: number | undefined;
+  readonly divergence?: DivergenceCheck | undefined;
+  /** The adapter before any training, to which training returns after a plateau. */
+  readonly initial?: NamedTensors;
   /** The head-only steps that training begins with. There are none by default. */
   readonly head?: HeadSteps | undefined;
   /** The linear stage replaces the head-only steps, which remain as the fallback if it is abandoned. */

@@ -2,6 +2,7 @@
 // when read, and tensors. Connections are not included, because participants join again after a restart.
 
 import { z } from 'zod';
+import { lossTrendSchema } from '../../ml/training/divergence.ts';
 
 import type { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
@@ -145,7 +146,7 @@ const steppingSchema = z.object({
   /** The number of steps in all earlier rounds. */
   before: z.int().nonnegative(),
   /**
-   * `restarts` counts the restarts with lower learning rates. `begunAfter` is the step of the first round after which fine-tuning last
+   * `restarts` counts the restarts with lower learning rates. `begunAfter` is the step after which fine-tuning last
    * started.
    */
   restarts: z.int().nonnegative(),
@@ -159,6 +160,7 @@ const steppingSchema = z.object({
   /** Norms of the mean gradients: a reference value from the first steps, and the sum over the current monitoring interval. */
   firstNorm: z.number().default(0),
   normSum: z.number().default(0),
+  trend: lossTrendSchema.optional(),
   batch: z.int().positive(),
   /** The factor by which the plan's learning rates are multiplied. */
   rateShare: z.number().positive(),

@@ -5,6 +5,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
+import { withLoss } from '../../ml/training/divergence.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { LinearCoordinator } from './linear-coordinator.ts';
@@ -54,12 +55,13 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
     this.plan = options.stepping;
     this.linearPlan = this.plan.linear;
     this.sumRules = { waitMs: this.plan.startMs ?? null };
-    const { linear, restarts, isLengthOpen, usesSecureAggregation } = this.plan;
+    const { linear, restarts, divergence, isLengthOpen, usesSecureAggregation } = this.plan;
     this.tuningSettings = {
       ...linear,
       mode: 'synchronous',
       tuningPolicy: linear?.task.tuningPolicy,
       restarts,
+      divergence,
       hasFixedEpochs: !isLengthOpen,
       usesSecureAggregation,
     };
@@ -234,6 +236,7 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
     if (isOfHead) return;
     this.change(withStep(stepping, loss, gradientNorm));
     this.#restartIfCollapsed();
+    this.#returnIfDiverged(loss);
   }
 
   /**
@@ -264,6 +267,22 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
     this.#optimiser.reset(this.adapter);
     this.change(restartedStepping(stepping));
     this.outbox.tell({ kind: 'begun-again', round, steps: stepping.step });
+  }
+
+  /**
+   * Returns to an earlier model, and lowers the learning rates, if training has diverged. No step is repeated, so the hospitals
+   * send no more than the terms say.
+   */
+  #returnIfDiverged(loss: number): void {
+    const { round, stepping } = this.state;
+    const { divergence, maxRestarts } = this.tuningPlan;
+    if (!divergence || stepping.restarts >= maxRestarts) return;
+    const trend = withLoss(stepping.trend, loss, divergence);
+    if (typeof trend !== 'string') return this.change({ trend });
+    const steps = stepping.before + stepping.step;
+    this.#optimiser.reset(trend === 'plateau' ? expectDefined(this.plan.initial, 'initial adapter') : this.adapter);
+    this.change({ trend: undefined, restarts: stepping.restarts + 1, taken: 0, begunAfter: steps });
+    this.outbox.tell({ kind: 'begun-again', round, steps });
   }
 
   protected nextStep(): void {

@@ -21,6 +21,7 @@ import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml
 import { Trainer, type TrainerSnapshot } from '../../ml/training/trainer.ts';
 import { planWithLinearStage, type SplitPlan, type SplitInputs } from './linear-course.ts';
 import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
+import { divergenceCheckOf } from '../../ml/training/divergence.ts';
 import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
 import { countLabels, type WatchState } from '../../ml/training/collapse-detection.ts';
 import { initAdamW } from '../../ml/training/optimizer/adamw.ts';
@@ -105,7 +106,10 @@ function plainPlan(session: ModelSession, training: SplitTraining): SplitPlan {
   // Runs and studies that began before split training had a linear stage fit only the head first.
   const head = recipe.headFirst && !privacy ? startFromHead(new FrozenModel(session, initial), texts) : null;
   return {
-    tuning: planTuning({ mode: 'split', tuningPolicy: recipe.tuningPolicy }, null),
+    tuning: planTuning(
+      { mode: 'split', tuningPolicy: recipe.tuningPolicy, divergence: divergenceCheckOf(recipe) },
+      null,
+    ),
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), ...numbers }, steps),
       ...(privacy && { privacy }),
@@ -141,7 +145,7 @@ export class SplitTrainer {
     tell: (step: SplitStep) => AsyncIterable<Event> | Iterable<Event>,
     progress: ProgressOptions,
   ): AsyncGenerator<Event, TrainingResult, void> {
-    const { recipe, rounds, privacy, examples } = this.#training;
+    const { recipe, rounds, privacy, examples, initial } = this.#training;
     const plan = await this.#planFor(published, progress);
     const { linearRound, steps, options, tuning } = plan;
     if (linearRound && round === 1) return linearRound;
@@ -151,7 +155,8 @@ export class SplitTrainer {
     const end = stepsUntil(round);
 
     const isResumed = saved && !saved.isStale && saved.snapshot.step >= before && saved.snapshot.step <= end;
-    const startOfRound = async () => this.#snapshotAt(before, await plan.startFrom(published, before, progress), saved);
+    let origin = published;
+    const startOfRound = async () => this.#snapshotAt(before, await plan.startFrom(origin, before, progress), saved);
     const start = isResumed ? saved.snapshot : await startOfRound();
     // A round reports the mean loss of its own steps, so a sum that began in an earlier round is dropped.
     const savedSince = saved?.lossSince ?? before;
@@ -167,12 +172,16 @@ export class SplitTrainer {
     const save = (snapshot: TrainerSnapshot) =>
       write({ ...snapshot, ...(privacy && { lossSum: 0 }) }, lossSince, state.watch);
     const { trainer } = yield* trainWithSafeguards<Event>({
-      // As in synchronous training, a restart must not discard a round that has been published.
-      plan: before === 0 ? tuning : { ...tuning, maxRestarts: 0 },
+      // A published round is never repeated. A classifier therefore restarts only in its first round, and other models repeat the current one.
+      plan: before === 0 || tuning.divergence ? tuning : { ...tuning, maxRestarts: 0 },
       options,
       state,
       labelCounts: countLabels(examples.texts, recipe.labels.length),
       validate: null,
+      onRestart: (_, sign) => {
+        if (sign === 'plateau' && before > 0) origin = this.#tensorsOf(initial);
+        return [];
+      },
       attempt: async function* (withRates, afterStep) {
         const isRestart = state.watch.restarts > restartsBefore;
         const snapshot = isRestart ? await startOfRound() : first;
@@ -182,7 +191,7 @@ export class SplitTrainer {
             ...step,
             ...place,
             step: step.step - before,
-            ...(isRestart && step.step === 1 && { isRestart }),
+            ...(isRestart && step.step === before + 1 && { isRestart }),
           });
           yield* afterStep(current, step);
           return step.step === end ? 'stop' : 'continue';

@@ -31,7 +31,7 @@ import { SecureParticipant, type SummingOptions } from './secure-participant.ts'
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../shared/tensor-checks.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
-import { beginsAgain, learnedNothing } from '../../ml/training/collapse-detection.ts';
+import { beginsAgain, notLearning } from '../../ml/training/collapse-detection.ts';
 
 /**
  * `examples` is the number of training examples behind the adapter, which is its weight in the average. `loss` is their mean training loss.
@@ -174,7 +174,7 @@ export class Participant<TrainingEvent> {
           if (this.#linearPart && message.isHeadOnly && message.step === 1) yield linearStageAbandoned;
           if ((message.begunAfter ?? 0) > begunAfter) {
             begunAfter = message.begunAfter ?? 0;
-            yield { kind: 'warning', code: 'begun-again', message: `${learnedNothing(begunAfter)} ${beginsAgain}` };
+            yield { kind: 'warning', code: 'begun-again', message: `${notLearning(begunAfter)} ${beginsAgain}` };
           }
           yield* this.#answer(message, tensors, signal);
           waitingFor = 'the next training step';

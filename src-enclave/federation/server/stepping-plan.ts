@@ -21,5 +21,5 @@ export function coordinatorPlan(
   initial: NamedTensors,
 ): SteppingPlan | null {
   const plan = steppingOf(recipe, rateOf);
-  return plan && { ...plan, isCompressed: recipe.isCompressed, linear: linearPlanOf(recipe, initial) };
+  return plan && { ...plan, initial, isCompressed: recipe.isCompressed, linear: linearPlanOf(recipe, initial) };
 }

@@ -6,6 +6,7 @@ import { maxGradientNorm, type TrainingNumbers } from '../training/scale-to-data
 import type { TrainerOptions } from '../training/trainer.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import { passesOf, type Recipe } from './recipe.ts';
+import { divergenceCheckOf } from '../training/divergence.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import { policyOf, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
@@ -51,6 +52,7 @@ export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
     }),
     weightDecay,
     restarts: restarts ?? undefined,
+    divergence: divergenceCheckOf(recipe),
     head: steps.head ?? undefined,
     isLengthOpen: steps.isLengthOpen,
     rateOf,

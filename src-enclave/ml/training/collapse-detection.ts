@@ -3,6 +3,7 @@
 
 import { labelsOf, type Targeted } from '../model/objectives/objective.ts';
 import { tuningConstants } from '../../common/options/tuning-policy.ts';
+import type { LossTrend } from './divergence.ts';
 
 type Norms = {
   readonly firstNorm: number;
@@ -12,6 +13,7 @@ type Norms = {
 export const noNorms: Norms = { firstNorm: 0, normSum: 0 };
 
 export type WatchState = Norms & {
+  readonly trend?: LossTrend | undefined;
   readonly restarts: number;
   /** The trainer's cumulative loss at the last check. */
   readonly lossSum: number;
@@ -94,8 +96,8 @@ export function rateAfterRestarts(rate: number, restarts: number): number {
 }
 
 /** This sentence and `beginsAgain` are shown when training restarts, locally or on a server. */
-export const learnedNothing = (steps: number): string =>
-  `After ${steps} steps, the model has learned only how common each label is.`;
+export const notLearning = (steps: number): string =>
+  `After ${steps} steps, the training loss shows that the model has collapsed or diverged.`;
 export const beginsAgain = 'Training restarts with a third of the learning rate.';
 /** The server of a split model reports only that it restarts. */
 export const splitRestartWarning = {

@@ -10,12 +10,13 @@ import {
   beginsAgain,
   initialWatch,
   isStuck,
-  learnedNothing,
+  notLearning,
   priorOnlyStats,
   rateAfterRestarts,
   withNorm,
   type WatchState,
 } from './collapse-detection.ts';
+import { lossTrendSchema, withLoss, type DivergenceSign } from './divergence.ts';
 import type { TuningPlan } from './linear/tuning-plan.ts';
 import type { Next } from './resumable-training.ts';
 import { Diverged, type Trainer, type TrainerOptions, type TrainingStep } from './trainer.ts';
@@ -41,6 +42,7 @@ export const safeguardFields = {
       lossSum: z.number(),
       firstNorm: z.number().default(0),
       normSum: z.number().default(0),
+      trend: lossTrendSchema.optional(),
     })
     .default(initialWatch),
   earlyStopping: z
@@ -58,7 +60,7 @@ export type AfterStep<Event> = (trainer: Trainer, step: TrainingStep) => AsyncGe
 type Report<Event> = (message: string) => AsyncIterable<Event> | Iterable<Event>;
 
 export type SafeguardedTraining<Event> = {
-  readonly plan: Pick<TuningPlan, 'maxRestarts' | 'detectsCollapse' | 'keepsBest'>;
+  readonly plan: Pick<TuningPlan, 'maxRestarts' | 'detectsCollapse' | 'divergence' | 'keepsBest'>;
   readonly options: TrainerOptions;
   readonly labelCounts: readonly number[];
   /** This object is updated in place. */
@@ -67,14 +69,21 @@ export type SafeguardedTraining<Event> = {
   readonly attempt: (options: TrainerOptions, afterStep: AfterStep<Event>) => AsyncGenerator<Event, Trainer, void>;
   /** Scores the parameters after each epoch, and returns the events that report it. Null without a validation set. */
   readonly validate: ((parameters: Float32Array, epoch: number) => Promise<Validated<Event>>) | null;
-  readonly onRestart?: Report<Event>;
+  readonly onRestart?: (message: string, sign: DivergenceSign) => ReturnType<Report<Event>>;
   readonly earlyStopping?: { readonly patience: number; readonly onStop: Report<Event> };
 };
 
 type Validated<Event> = { readonly metrics: Metrics; readonly events?: AsyncIterable<Event> };
 
 /** Ends an attempt before its last step is journalled. */
-class Collapsed extends Error {}
+class Collapsed extends Error {
+  readonly sign: DivergenceSign;
+
+  constructor(step: number, sign: DivergenceSign) {
+    super(notLearning(step));
+    this.sign = sign;
+  }
+}
 
 function checkForCollapse<Event>(
   { plan, options, labelCounts, state }: SafeguardedTraining<Event>,
@@ -89,7 +98,14 @@ function checkForCollapse<Event>(
   const meanLoss = (lossSum - state.watch.lossSum) / stepsBetweenChecks;
   state.watch = { ...state.watch, lossSum };
   if (isStuck(meanLoss, state.watch, step, priorOnlyStats(labelCounts, options.batchSize)))
-    throw new Collapsed(learnedNothing(step));
+    throw new Collapsed(step, 'plateau');
+}
+
+function checkForDivergence<Event>({ plan, state }: SafeguardedTraining<Event>, { step, loss }: TrainingStep): void {
+  if (!plan.divergence || state.watch.restarts >= plan.maxRestarts) return;
+  const trend = withLoss(state.watch.trend, loss, plan.divergence);
+  if (typeof trend === 'string') throw new Collapsed(step, trend);
+  state.watch = { ...state.watch, trend };
 }
 
 async function* afterEpoch<Event>(
@@ -126,6 +142,7 @@ export async function* trainWithSafeguards<Event>(
   const { plan, options, state, attempt, onRestart } = training;
   const afterStep: AfterStep<Event> = async function* (trainer, step) {
     checkForCollapse(training, trainer, step);
+    checkForDivergence(training, step);
     const epoch = step.step / trainer.stepsPerEpoch;
     return Number.isInteger(epoch) ? yield* afterEpoch(training, trainer.parameters, epoch) : 'continue';
   };
@@ -140,7 +157,7 @@ export async function* trainWithSafeguards<Event>(
       const reason = reasonToRestart(error);
       if (reason === null || restarts >= plan.maxRestarts) throw error;
       Object.assign(state, initialSafeguards(), { watch: { ...initialWatch, restarts: restarts + 1 } });
-      if (onRestart) yield* onRestart(`${reason} ${beginsAgain}`);
+      if (onRestart) yield* onRestart(`${reason} ${beginsAgain}`, error instanceof Collapsed ? error.sign : 'rise');
     }
   }
 }

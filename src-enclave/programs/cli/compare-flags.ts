@@ -49,7 +49,11 @@ export const compareFlags = groupsOf({
   'Plain training and method 1:': { together, secureAggregation: table.protectionOptions.secureAggregation },
   'Method 1:': table.acceleratorOptions,
   'Method 2:': {
-    cut: { ...cut, help: 'number of lower layers that hospitals compute', otherwise: 'half of the layers' },
+    cut: {
+      ...cut,
+      help: 'number of lower layers that hospitals compute',
+      otherwise: 'an eighth of the layers, or half for a classifier',
+    },
     spf: { ...spf, otherwise: `${methodOptions['split-spf'].spf} for split-spf` },
   },
   'Output:': {

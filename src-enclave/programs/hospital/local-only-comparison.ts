@@ -17,6 +17,7 @@ import { decodeTerms, type InvitationBody } from '../../common/schemas/study/stu
 import { recipeInStudy } from '../../federation/local/local-only.ts';
 import { openAdapter } from '../../workflows/runs/open-adapter.ts';
 import { evaluationBatch, judgeModel, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
+import { divergenceCheckOf } from '../../ml/training/divergence.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { FrozenModel, hasLinearHead } from '../../ml/training/head-first/frozen-model.ts';
 import { learnHeadFirst } from '../../ml/training/head-first/head-first.ts';
@@ -57,6 +58,7 @@ async function* trainAndEvaluateLocalOnly(
     tuningPolicy: terms.recipe.tuningPolicy,
     isMultiLabel: hasLabelSets(terms.recipe.task),
     restarts: terms.restarts,
+    divergence: divergenceCheckOf(terms.recipe),
     revision: terms.mode === 'steps' && terms.linear ? terms.linear.revision : revisionFor(model.evaluator.labels),
     tuningFactor: tuningFactor({ ...terms.recipe, model: terms.model.name }),
   };

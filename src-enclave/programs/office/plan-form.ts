@@ -5,7 +5,8 @@ import { contextOf, hiddenOptionsOf, withHiddenOptions } from '../../common/sche
 import { flagsOfForm, optionsOfForm, type StudyForm } from '../../common/schemas/study/study-form.ts';
 import type { StudyOptions } from '../../common/schemas/study/study-options.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
-import { defaultCut, openNamedModel } from '../../workflows/runs/run-model.ts';
+import { defaultCut } from '../../common/options/default-hyperparameters.ts';
+import { openNamedModel } from '../../workflows/runs/run-model.ts';
 import { optionsOfRun } from '../../workflows/studies/like-run.ts';
 import type { GivenFlags } from '../cli/invocation.ts';
 import { earlierRun, planStudy } from '../cli/study-choices.ts';
@@ -15,7 +16,7 @@ type Machine = { readonly cores: number; readonly storeRoot: string; readonly ru
 async function defaultCutOf(form: StudyForm, storeRoot: string): Promise<number> {
   const checkpoint = forQuestion(await openNamedModel(storeRoot, form.model), optionsOfForm(form));
   checkpoint.close();
-  return defaultCut(checkpoint.config.layers);
+  return defaultCut(form.task, checkpoint.config.layers);
 }
 
 /** Bases the study on a run, and cancels each option of the run that has a field or that the fields rule out. */

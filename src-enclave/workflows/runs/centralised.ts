@@ -20,6 +20,7 @@ import { rowsForExtractor } from '../../ml/training/fields/extractor-rows.ts';
 import type { Trained } from './evaluation/run-evaluator.ts';
 import { withTuningPlan } from '../../ml/training/scale-to-dataset.ts';
 import type { TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
+import { divergenceCheckOf } from '../../ml/training/divergence.ts';
 import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { attemptName } from './watch-training.ts';
@@ -65,6 +66,7 @@ export function tuningSettings(
     revision: headFirst?.revision,
     tuningFactor: tuningFactor(options),
     restarts,
+    divergence: divergenceCheckOf(prepared.recipe),
     isTuningAsked,
     hasFixedEpochs: isTuningAsked || !headFirst?.canExtend,
   };

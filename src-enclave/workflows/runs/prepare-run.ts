@@ -38,9 +38,10 @@ import { encodeRows } from './encode-rows.ts';
 import { startRunFromDescriptions } from './label-descriptions.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
-import { initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
+import { initialParameters, openNamedModel, startPrefix } from './run-model.ts';
 import { textsToAnswer, type TextToAnswer } from './evaluation/score-generation.ts';
 import { beginFrom } from './plan/earlier-adapter.ts';
+import { withDefaultCut } from './plan/choose-cut.ts';
 import { expectMemory } from './plan/memory-check.ts';
 import type { TextTokenizer } from '../../ml/model/tokenizer/text-tokenizer.ts';
 import { startingClassifier } from './plan/starting-classifier.ts';
@@ -53,7 +54,6 @@ import { plannedFederation, plannedTraining, recipeOfRun } from '../../ml/recipe
 import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from './plan/model-facts.ts';
 import { earlierPlan } from './plan/chosen-options.ts';
 import { planPrivacy } from './plan/plan-dp-sgd.ts';
-import type { ModelConfig } from '../../ml/model/config.ts';
 import type { Proposal } from '../../ml/training/federated/recommend-mode.ts';
 import { formNotes } from './fields/form-notes.ts';
 import { expectLabelMemory } from './plan/label-memory.ts';
@@ -205,9 +205,11 @@ export async function prepareRun(
   }
 }
 
-function federationOf(options: SimulateOptions, config: ModelConfig): FederationOptions {
-  const { rounds, aggregate: aggregation, together, line } = options;
-  return { rounds, aggregation, together, line, split: splitOf(options, config) };
+/** Without `--cut`, the lowest one stands in until the task is known. */
+function federationOf(options: SimulateOptions): FederationOptions {
+  const { rounds, aggregate: aggregation, together, line, method, cut, states: format, noise } = options;
+  const split = method === 'split' ? { cut: cut ?? 1, format, noise } : null;
+  return { rounds, aggregation, together, line, split };
 }
 
 /** @throws Failure option-invalid if cross-validation was asked for and no head is fitted first. */
@@ -229,7 +231,7 @@ async function prepareWith(
   const { config } = checkpoint;
   const command = 'hospitals' in options ? 'simulate' : 'train';
   // Invalid options are refused before any data is read.
-  const federation = 'hospitals' in options ? federationOf(options, config) : null;
+  const federation = 'hospitals' in options ? federationOf(options) : null;
   expectAskedLayers({ ...options, federation }, config.layers);
   const { dataset: chosen, registered } = await openChosenData(
     options,
@@ -258,10 +260,11 @@ async function prepareWith(
     await withMaskedSpansNoted(chosen),
     !isAlone || options.newHead || options.question !== null,
   );
-  const stated = withModelTargets(
+  const given = withModelTargets(
     { ...withPooling(checkpoint, options), task: dataset.task, classes: dataset.labels, federation },
     config.hiddenSize,
   );
+  const stated = 'hospitals' in options && options.cut === null ? withDefaultCut(given, checkpoint) : given;
   const asked = defineAskedModel(checkpoint, stated, published ?? undefined);
   const tokenizer = checkpoint.tokenizer();
   const saved = await earlierPlan(options);

@@ -4,7 +4,7 @@ import type { CoordinatorEvent } from '../../federation/coordinators/coordinator
 import type { FederationEvent } from '../../federation/local/local-federation.ts';
 import { describeOutlier } from '../../federation/coordinators/outliers.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
-import { beginsAgain, learnedNothing } from '../../ml/training/collapse-detection.ts';
+import { beginsAgain, notLearning } from '../../ml/training/collapse-detection.ts';
 
 type ProblemEvent =
   | Extract<FederationEvent<RunEvent>, { kind: 'warning' }>
@@ -23,6 +23,6 @@ export function federationWarning(event: ProblemEvent): Extract<RunEvent, { kind
       return { kind: 'warning', code: event.kind, message: describeOutlier(event), note };
     }
     case 'begun-again':
-      return { kind: 'warning', code: event.kind, message: `${learnedNothing(event.steps)} ${beginsAgain}` };
+      return { kind: 'warning', code: event.kind, message: `${notLearning(event.steps)} ${beginsAgain}` };
   }
 }

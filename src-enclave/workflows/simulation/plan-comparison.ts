@@ -5,6 +5,7 @@ import { Failure, recordOfFailure, type PlainFailure } from '../../common/base/f
 import { sumBy } from '../../common/base/sums.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { methodOptions, runOfMethod, type ComparedMethod } from '../../common/options/compared-methods.ts';
+import { defaultCut } from '../../common/options/default-hyperparameters.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
 import type { OpenDatasets } from '../../data/registry/dataset-access.ts';
@@ -14,7 +15,6 @@ import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { expectedWork, shapeOfPlan } from '../runs/plan/expected-work.ts';
 import { prepareRun, type PreparedRun } from '../runs/prepare-run.ts';
 import type { DataControls } from '../runs/run-data.ts';
-import { splitOf } from '../runs/run-model.ts';
 import { comparisonBasis } from './compared-run.ts';
 
 type PlannedMethod = {
@@ -44,7 +44,7 @@ const paceOf = paceMeter();
 function productsOf(method: ComparedMethod, options: SimulateOptions, prepared: PreparedRun): number {
   const { plan, texts } = prepared;
   const { config, head } = prepared.definition;
-  const cut = splitOf(options, config)?.cut ?? 0;
+  const cut = options.method === 'split' ? (options.cut ?? defaultCut(plan.data.task, config.layers)) : 0;
   if (linearForm(plan.data)) return 0;
   const counts = { rows: texts.train.length, windows: windowCount(texts.train) };
   const { reading, training } = expectedWork({

@@ -52,8 +52,9 @@ export const method: Texts<typeof english> = {
     chart: 'Diagramm der Ergebnisse, Differenzen, Dauer und des Datenverkehrs aus der Tabelle',
   },
   cut: 'Von den Krankenhäusern berechnete Schichten',
-  cutHelp: 'Standard: die Hälfte der Schichten. Der Server trainiert mindestens eine.',
-  cutHelpOf: 'Standard: die Hälfte der Schichten. {{model}} hat {{layers}}; der Server trainiert mindestens eine.',
+  cutHelp: 'Standard: ein Achtel der Schichten, bei Klassifikation die Hälfte. Der Server trainiert mindestens eine.',
+  cutHelpOf:
+    'Standard: ein Achtel der Schichten, bei Klassifikation die Hälfte. {{model}} hat {{layers}}; der Server trainiert mindestens eine.',
   tooDeep:
     'Die Krankenhäuser können höchstens {{most}} Schichten dieses Modells berechnen, da der Server mindestens eine trainieren muss.',
   oneLayer: 'Dieses Modell hat eine Schicht und lässt sich nicht teilen.',

@@ -53,8 +53,9 @@ export const method = defineTexts({
     chart: 'Chart of the table’s scores, differences, times and traffic',
   },
   cut: 'Layers computed by the hospitals',
-  cutHelp: 'Default: half of the layers. The server trains at least one.',
-  cutHelpOf: 'Default: half of the layers. {{model}} has {{layers}}; the server trains at least one.',
+  cutHelp: 'Default: an eighth of the layers, or half for a classifier. The server trains at least one.',
+  cutHelpOf:
+    'Default: an eighth of the layers, or half for a classifier. {{model}} has {{layers}}; the server trains at least one.',
   tooDeep: 'Hospitals can compute at most {{most}} layers of this model, because the server must train at least one.',
   oneLayer: 'This model has one layer and cannot be split.',
   spf: 'Share of base model weights to train',

@@ -43,7 +43,7 @@ const warnings = (events: readonly RunEvent[]): readonly string[] =>
 it('restarts with a third of the learning rate if it was so high that nothing was learned', async () => {
   const events = await run('whole', 3);
   expect(warnings(events)).toEqual([
-    'After 100 steps, the model has learned only how common each label is. Training restarts with a third of the learning rate.',
+    'After 100 steps, the training loss shows that the model has collapsed or diverged. Training restarts with a third of the learning rate.',
   ]);
   const steps = events.filter((event) => event.kind === 'step');
   expect(steps.map(({ step }) => step)).toEqual([

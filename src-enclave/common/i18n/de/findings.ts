@@ -134,7 +134,8 @@ export const remarks = {
   'steps-few':
     'Die Krankenhäuser machen insgesamt zu wenige Trainingsschritte, um viel zu lernen. Wählen Sie mehr Runden.',
   'rounds-shortened': 'Die Zahl der Runden wurde verringert, um die Trainingsdauer zu begrenzen.',
-  'begun-again': 'Das Training wurde mit kleinerer Lernrate neu gestartet, weil das Modell anfangs nichts lernte.',
+  'begun-again':
+    'Das Training wurde mit kleinerer Lernrate neu gestartet, weil das Modell nichts lernte oder divergierte.',
   'learns-nothing-yet': 'Die erste Auswertung zeigte keinen klaren Lernfortschritt.',
   'worse-than-alone-yet':
     'Nach der ersten Runde war das föderierte Modell schlechter als die nur lokal trainierten Modelle.',

@@ -130,7 +130,7 @@ export const verdict = {
 export const remarks = {
   'steps-few': 'The hospitals take too few training steps in total to learn much. Use more rounds.',
   'rounds-shortened': 'The number of rounds was reduced to limit the training time.',
-  'begun-again': 'Training restarted with a lower learning rate, because the model learned nothing at first.',
+  'begun-again': 'Training restarted with a lower learning rate, because the model had collapsed or diverged.',
   'learns-nothing-yet': 'The first evaluation showed no clear sign that the model is learning.',
   'worse-than-alone-yet': 'After the first round, the federated model was worse than the local-only models.',
   'test-rows-repeated': 'Some test rows duplicate training rows exactly or nearly. Results on new data may be worse.',

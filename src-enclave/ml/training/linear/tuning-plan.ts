@@ -9,6 +9,7 @@ import {
 } from '../../../common/options/tuning-policy.ts';
 import type { LinearTerms } from '../../../common/wire/linear-sums.ts';
 import { hasManyWindows } from '../batching/windows.ts';
+import type { DivergenceCheck } from '../divergence.ts';
 import type { KeptFacts } from './fit-linear.ts';
 
 /** What is known before the linear stage. */
@@ -16,6 +17,7 @@ export type TuningSettings = RecordedPolicy &
   Pick<LinearTerms, 'tuningFactor' | 'maxServerRate'> & {
     readonly mode: TuningMode;
     readonly isMultiLabel?: boolean;
+    readonly divergence?: DivergenceCheck | undefined;
     /** The recipe's limit on restarts. With null, as under differential privacy, `train` also keeps its last checkpoint. */
     readonly restarts?: number | null | undefined;
     /** True if the user configured fine-tuning, so it runs even if the linear stage leaves nothing to gain. */
@@ -50,6 +52,8 @@ export type TuningPlan = {
   readonly maxRestarts: number;
   /** If false, only a loss that is not finite causes a restart. */
   readonly detectsCollapse: boolean;
+  /** This check causes a restart even from learning rates that the user has set. */
+  readonly divergence: DivergenceCheck | undefined;
   /** True if an earlier epoch or round is kept when it was clearly better on the validation set. */
   readonly keepsBest: boolean;
   /** True if the rows that stand in for a missing validation set may decide that. */
@@ -88,7 +92,7 @@ function epochsOverLongTexts(settings: TuningSettings, facts: TuningFacts): numb
 
 /** @param facts Null if there is no linear stage, or if it was abandoned. */
 export function planTuning(settings: TuningSettings, facts: TuningFacts | null): TuningPlan {
-  const { mode, restarts, maxServerRate = 1 } = settings;
+  const { mode, restarts, divergence, maxServerRate = 1 } = settings;
   const policy = policyOf(settings);
   const isLong = facts !== null && hasManyWindows(facts.counts);
   const hasRandomHead = facts?.hasRandomHead === true;
@@ -96,7 +100,7 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
   const areEpochsOpen = !settings.hasFixedEpochs && mode !== 'rounds';
   // These modes store no limit of their own. After a linear stage their learning rates are the defaults, which may be lowered.
   const hasDefaultLimit = facts !== null && (mode === 'local-only' || mode === 'split');
-  const maxRestarts = hasDefaultLimit ? tuningConstants.collapse.maxRestarts : (restarts ?? 0);
+  const maxRestarts = hasDefaultLimit || divergence ? tuningConstants.collapse.maxRestarts : (restarts ?? 0);
   return {
     skipsIfSolved: policy.skipsIfSolved.includes(mode) && facts !== null && !settings.isTuningAsked,
     isLong,
@@ -108,6 +112,7 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
     maxServerRate: hasRandomHead ? 1 : maxServerRate,
     maxRestarts: policy.restarts.includes(mode) ? maxRestarts : 0,
     detectsCollapse: policy.checksMultiLabel || !settings.isMultiLabel,
+    divergence,
     keepsBest: policy.keepsBest.includes(mode) && (mode !== 'train' || restarts !== null),
     selectsOnStandIn: policy.selectsOnStandIn,
     adaptsLength: policy.adaptsLength.includes(mode) && areEpochsOpen && !isLong,

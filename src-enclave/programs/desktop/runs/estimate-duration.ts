@@ -1,6 +1,7 @@
 // Estimates how long a run would take on this computer, before it is started.
 
 import { isShieldedInRounds } from '../../../common/options/combinations/choices.ts';
+import { defaultCut } from '../../../common/options/default-hyperparameters.ts';
 import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
 import type { RunEstimateRequest, TimeEstimate } from '../../../common/ipc/run-calls.ts';
 import { isGenerative, supports } from '../../../common/schemas/tasks/index.ts';
@@ -35,7 +36,8 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
   const window = isAsked ? askedWindow : (windowFor(choice.model, task) ?? longTokens);
   const { passage, maxWhole } = assumedPassages(window, hasStatements);
   const isLong = !isGenerative(task) && !isInOnePiece && tokens > (hasStatements || isAsked ? maxWhole : longTokens);
-  const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : 1;
+  const trainedShare =
+    method.kind === 'split' ? 1 - (method.cut ?? defaultCut(task, config.layers)) / config.layers : 1;
   const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config) || isAsked;
   return {
     task,

@@ -20,16 +20,21 @@ const maxInt16StepBytes = 2 ** 32;
 const includedThreads = 2;
 
 /** How many copies of the base model's weights and of the trained parameters this computer holds. */
-type Holding = { readonly weights: number; readonly trained: number };
+type Holding = { readonly weights: number; readonly trained: number; readonly shrinksWithCut?: boolean };
 
 /** Training needs each parameter's value, its gradient, the accumulated gradient, AdamW's two moments and two copies inside the engine. */
 const training: Holding = { weights: 1, trained: 7 };
 
 /** A `sender` is a hospital that never receives the model. Other hospitals test it on all layers. */
 export function splitHolding(party: 'server' | 'hospital' | 'sender', { layers }: ModelConfig, cut: number): Holding {
-  const server = { weights: 1 - cut / layers, trained: training.trained };
+  const server = { weights: 1 - cut / layers, trained: training.trained, shrinksWithCut: cut < layers - 1 };
   const hospital = { weights: 1, trained: 3 };
   return { server, hospital, sender: { weights: cut / layers, trained: 0 } }[party];
+}
+
+export function simulatedSplitHolding(config: ModelConfig, cut: number): Holding {
+  const [server, hospital] = [splitHolding('server', config, cut), splitHolding('hospital', config, cut)];
+  return { ...server, weights: server.weights + hospital.weights, trained: server.trained + hospital.trained };
 }
 
 /**
@@ -85,6 +90,7 @@ export function memoryShortage(
     ...(hasEngineFlags && form !== undefined ? [`--weights ${form}`] : []),
     ...(stepBytes(definition.config, tokens, tokens) <= left ? [`--max-tokens ${tokens}${byOffice}`] : []),
     ...(held + step <= room + rowBytes ? ['fewer rows (--most-rows)'] : []),
+    ...(holding.shrinksWithCut ? [`a higher --cut${byOffice}`] : []),
     `a smaller model${byOffice} (cloister model suggest)`,
   ];
   return { needed: held + step + memory - room, held, rowBytes, step, memory, ways: ways.join(', or with ') };
@@ -102,9 +108,7 @@ export function holdingOfRun(
 ): Holding {
   if (shielding !== null) return shieldedHolding(checkpoint, accelerator.length);
   if (split === undefined || usesServerEvaluation) return training;
-  const server = splitHolding('server', checkpoint.config, split.cut);
-  const hospital = splitHolding('hospital', checkpoint.config, split.cut);
-  return { weights: server.weights + hospital.weights, trained: server.trained + hospital.trained };
+  return simulatedSplitHolding(checkpoint.config, split.cut);
 }
 
 /** Returns what a hospital's own process holds. Its accelerators are other processes. */

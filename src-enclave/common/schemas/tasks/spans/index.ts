@@ -46,7 +46,7 @@ export const spans: TaskSpec = {
     enoughSteps: 400,
     maxEpochs: 16,
     targets: 'all',
-    prefixRate: 0.1,
+    prefixRate: 0.03,
     prefixTokens: 32,
     secureSteps: { maxRows: 64, ampleSteps: 500 },
   },
