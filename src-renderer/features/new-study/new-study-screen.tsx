@@ -1,7 +1,7 @@
 // The page for creating a study: a form, followed by a preview of the terms as hospitals will read them. Nothing is written until the user
 // has seen the terms.
 
-import { useState, type ReactElement } from 'react';
+import { useId, useState, type ReactElement } from 'react';
 import {
   choicesOfForm,
   dayOf,
@@ -106,6 +106,7 @@ function NewStudy({
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [isPending, setPending] = useState(false);
   const newPassphrase = useNewPassphrase();
+  const passphraseForm = useId();
   const hasKeystore = useApp(({ vault }) => vault?.isKeystoreAvailable === true);
   const needsPassphrase = drafted?.terms.isSimulated === false && !hasKeystore;
   const form = { ...first, ...changed };
@@ -141,6 +142,9 @@ function NewStudy({
     go({ kind: 'study', id, tab: null });
     forgetFormDraft(address);
   };
+  const create = (): void => {
+    if (!isPending) void act(make);
+  };
   const startAgain = (): void => {
     forgetFormDraft(address);
     setFound(null);
@@ -172,16 +176,21 @@ function NewStudy({
         <AllTerms study={study} />
         {needsPassphrase && (
           <Card title={t('office.passphrase.title')}>
-            <div className="stack loose vault-form">
+            <Form id={passphraseForm} className="stack loose vault-form" onSubmit={create}>
               <p>{t('office.passphrase.needed')}</p>
               {newPassphrase.fields}
-            </div>
+            </Form>
           </Card>
         )}
         {!terms.isSimulated && hasKeystore && <Note tone="info">{t('office.passphrase.inKeystore')}</Note>}
         {failed}
         <div className="row wrap">
-          <Button variant="primary" isPending={isPending} onPress={() => void act(make)} autoFocus>
+          <Button
+            variant="primary"
+            isPending={isPending}
+            {...(needsPassphrase ? { type: 'submit', form: passphraseForm } : { onPress: create })}
+            autoFocus
+          >
             {t('newStudy.make')}
           </Button>
           <Button onPress={() => setDrafted(null)}>{t('newStudy.back')}</Button>

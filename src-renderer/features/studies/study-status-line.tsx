@@ -42,8 +42,10 @@ export function useStudyStatusMessages(study: StudyView, nowMs: number): StatusW
       const time = format.dateTime(study.progress.link.retryAtMs ?? nowMs);
       return linesOf('paused', [t('unattended.hours.outside'), t('unattended.hours.resumes', { time })]);
     }
-    case 'pad-wanted':
-      return linesOf('paused', [t('joining.padWanted'), t('joining.padWantedNext')]);
+    case 'pad-wanted': {
+      const remedy = t(`joining.padLack.${cause.pad.kind}`, { size: format.count(cause.pad.neededBytes / 1e6) });
+      return linesOf('paused', [t('joining.padWanted'), remedy]);
+    }
     case 'members-code':
       return linesOf('paused', [t('studies.members.waits')]);
     case 'office-pause':

@@ -6,8 +6,14 @@ import type { Texts } from '../texts.ts';
 export const joining: Texts<typeof english> = {
   changePad: 'Daten oder Schlüsselbuch ändern …',
   padWanted: 'Dieses Krankenhaus wartet auf ein Schlüsselbuch.',
-  padWantedNext:
-    'Sein Buch ist zu klein, aufgebraucht oder noch nicht auf dem Server. Fragen Sie die Studienleitung, und öffnen Sie die Einladung in einem neuen Ordner, den sie überbringt.',
+  padLack: {
+    missing:
+      'Der Server hat seine Seite dieses Buchs noch nicht. Bitten Sie die Studienleitung, sie dem Betreiber zu überbringen.',
+    empty:
+      'Seine Bücher sind aufgebraucht. Bitten Sie die Studienleitung um ein Buch mit {{size}} MB, und öffnen Sie die Einladung im neuen Ordner.',
+    small:
+      'Sein Buch ist für die erste Stufe der Studie zu klein. Bitten Sie die Studienleitung um ein Buch mit {{size}} MB, und öffnen Sie die Einladung im neuen Ordner.',
+  },
   signAndJoin: 'Unterschreiben und teilnehmen',
   permits:
     'Ich bin befugt, die Nutzung dieses Datensatzes zu den Bedingungen von „{{title}}“ zu erlauben, und kann dies jederzeit widerrufen.',

@@ -5,8 +5,13 @@ import { defineTexts } from '../texts.ts';
 export const joining = defineTexts({
   changePad: 'Change data or pad book…',
   padWanted: 'This hospital is waiting for a pad book.',
-  padWantedNext:
-    'Its book is too small, used up, or not on the server yet. Ask the study office, and open the invitation in any new folder that it delivers.',
+  padLack: {
+    missing: 'The server does not have its side of this book yet. Ask the study office to deliver it to the operator.',
+    empty:
+      'Its books are used up. Ask the study office for a book of {{size}} MB, and open the invitation in the new folder.',
+    small:
+      'Its book is too small for the study’s first stage. Ask the study office for a book of {{size}} MB, and open the invitation in the new folder.',
+  },
   signAndJoin: 'Sign and join',
   permits: 'I am authorised to permit this dataset’s use under the terms of “{{title}}”, and can withdraw at any time.',
   online: 'All hospitals must be online at the same time.',

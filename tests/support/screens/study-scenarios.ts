@@ -108,7 +108,8 @@ export const studyScenarios: readonly Scenario[] = [
     place: `#/studies/${id}`,
     state: () => {
       const failure = { code: padWantedCode, detail: '' };
-      const link = { state: 'offline', sinceMs: pictureNowMs, failure, retryAtMs: pictureNowMs + 5000 } as const;
+      const pad = { kind: 'empty', neededBytes: 56e6 } as const;
+      const link = { state: 'offline', sinceMs: pictureNowMs, failure, retryAtMs: pictureNowMs + 5000, pad } as const;
       const warnings = [{ code: 'pad-book-small', atMs: pictureNowMs }];
       const progress = { ...studyView().progress, link, warnings };
       return withStudies(studyView({ terms: { ...terms, channel: 'pad' }, progress }));

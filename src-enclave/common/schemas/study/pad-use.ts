@@ -21,6 +21,7 @@ export type PadShortage = z.infer<typeof padShortageSchema>;
 
 /** Why a hospital waits for a pad book, and the size that it should ask for. */
 export const padWantedSchema = padShortageSchema.omit({ leftBytes: true });
+export type PadWanted = z.infer<typeof padWantedSchema>;
 
 /** Returns the overhead on top of the tensor values: the message with its tensor names, and the keys of its authentication tags. */
 const overheadBytes = (terms: Pick<StudyTerms, 'adapterBytes'>): number => 1000 + Math.ceil(terms.adapterBytes / 50);

@@ -246,6 +246,7 @@ function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): St
           sinceMs: event.sinceMs,
           failure: { code: event.code, detail: event.message },
           retryAtMs: atMs + event.retryInMs,
+          ...(event.pad && { pad: event.pad }),
         },
       };
     case 'announced':

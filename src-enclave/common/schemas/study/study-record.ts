@@ -15,6 +15,7 @@ import { termsSchema, waitNoteSchema } from './study.ts';
 import { standingSchema } from './standing.ts';
 import { countViewSchema } from './counts.ts';
 import { membersViewSchema } from './members.ts';
+import { padWantedSchema } from './pad-use.ts';
 import { participationSchema } from '../results/stage-record.ts';
 import { trainingHoursSchema } from './training-hours.ts';
 
@@ -144,6 +145,8 @@ const studyLinkSchema = z.object({
   /** Why the connection is `offline`. Null in other states. */
   failure: failureSchema.nullable(),
   retryAtMs: timeMs.nullable(),
+  /** Present while the hospital waits for a pad book. */
+  pad: padWantedSchema.optional(),
 });
 
 const refusalSchema = z.object({

@@ -3,6 +3,7 @@
 import type { NamingTerms } from '../../../i18n/hospital-names.ts';
 import type { Participation } from '../../results/stage-record.ts';
 import type { CountView } from '../counts.ts';
+import type { PadWanted } from '../pad-use.ts';
 import type { Shortage } from '../shortage.ts';
 import type { Ending, OpenUse } from '../standing.ts';
 import type { StudyProgress } from '../study-record.ts';
@@ -40,7 +41,8 @@ export type HospitalCause =
   | { readonly kind: 'invited' | 'left' | 'own-pause' | 'refused' | 'restarting' | 'preparing' }
   /** `elsewhere`: the app shows a study that `cloister join` is running. `quiet`: the training process reports nothing. */
   | { readonly kind: 'elsewhere' | 'quiet' }
-  | { readonly kind: 'outside-hours' | 'pad-wanted' | 'members-code' | 'awaits-model' | 'testing' }
+  | { readonly kind: 'pad-wanted'; readonly pad: PadWanted }
+  | { readonly kind: 'outside-hours' | 'members-code' | 'awaits-model' | 'testing' }
   | { readonly kind: 'training' | 'computing-states' | 'sending-states' | 'server-training' }
   | { readonly kind: 'waiting-result' | 'waiting-round' }
   | { readonly kind: 'work'; readonly work: NonNullable<StudyProgress['work']> };

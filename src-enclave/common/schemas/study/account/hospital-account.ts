@@ -2,7 +2,6 @@
 
 import { minContributors } from '../contributors.ts';
 import { countAwaited, isCalledOff } from '../counts.ts';
-import { padWantedCode } from '../pad-use.ts';
 import type { Ending } from '../standing.ts';
 import type { StudyProgress, StudyState, StudyView } from '../study-record.ts';
 import { decodeTerms, type StudyTerms } from '../study.ts';
@@ -89,7 +88,7 @@ function runningCause(source: HospitalSource, ending: Ending | null, nowMs: numb
   const { terms, validates, progress } = source;
   const { link, phase, standing, members, work, waiting } = progress;
   if (link.failure?.code === outsideHoursCode) return { kind: 'outside-hours' };
-  if (link.failure?.code === padWantedCode) return { kind: 'pad-wanted' };
+  if (link.pad !== undefined) return { kind: 'pad-wanted', pad: link.pad };
   if (link.state === 'offline') return { kind: 'offline' };
   if (link.state === 'open' && ending === null) {
     const shortage = lastingShortage(terms, trainersOf(source));
