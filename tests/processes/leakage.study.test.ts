@@ -80,7 +80,7 @@ it('evaluate-on-training-rows: evaluate uses the split of the run, or says why i
   };
   const warningsOf = async (flags: string) => (await run(`evaluate --adapter ${flags}`)).warnings;
   expect(await run('evaluate --adapter run')).toMatchObject(same);
-  expect(await warningsOf('run --seed 2')).toEqual(['split-differs']);
+  await expect(warningsOf('run --seed 2')).rejects.toThrow('its own training rows');
   for (const inRun of ['run/linear-adapter', 'run/federation/ash/SIMULATED-adapter']) {
     cpSync(join(folder, 'run/adapter'), join(folder, inRun), { recursive: true });
     expect(await run(`evaluate --adapter ${inRun}`)).toMatchObject(same);
@@ -92,7 +92,7 @@ it('evaluate-on-training-rows: evaluate uses the split of the run, or says why i
   expect(await warningsOf('run --seed 2')).toEqual(['split-differs']);
   expect(await warningsOf('run --part all')).toEqual(['training-rows-included']);
   cpSync(join(folder, 'run/adapter'), join(folder, 'copy'), { recursive: true });
-  expect(await warningsOf('copy')).toEqual(['split-unknown']);
+  expect(await warningsOf('copy --part test')).toEqual(['split-unknown']);
   appendFileSync(join(folder, 'notes.csv'), 'P999,gout,yes\n');
   expect(await warningsOf('run')).toEqual(['split-unknown']);
   expect(await warningsOf('run --part all')).toEqual([]);
@@ -134,6 +134,6 @@ it.each<[string, string, (metrics: Metrics) => number | undefined]>([
     const score = expect.closeTo((others && scoreOf(others)) ?? NaN, 2);
     expect(test?.leakage).toMatchObject({ rows: 6, samePatient: 6, without: { examples: 12, measure, score } });
     rmSync(join(folder, 'all.json'));
-    expect((await run('evaluate --adapter run')).warnings).toEqual(['split-differs']);
+    await expect(run('evaluate --adapter run')).rejects.toThrow('split file');
   },
 );

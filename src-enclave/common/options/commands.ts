@@ -33,12 +33,9 @@ const trainingRows = {
 
 const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
 const { maxNewTokens } = writingOptions;
-const decoding = choice(
-  '<how>',
-  ['plain', 'summary'],
-  'how to choose tokens: plain, or summary to favour the input’s words and penalise repeated ones',
-  { otherwise: 'summary for an adapter that was trained on summaries, and otherwise plain' },
-);
+const decoding = choice('<how>', trainingOptions.decoding.values, trainingOptions.decoding.help, {
+  otherwise: 'as in training; plain without an adapter',
+});
 const { weights, arithmetic } = computeOptions;
 const words = toggle(
   'disable word and character n-gram features, so that predictions use only the base model and adapter',
@@ -86,8 +83,8 @@ export const commandOptions = {
     'Model and adapter:': adapterOptions,
     'Federation:': { ...simulationOptions, ...computeOptions },
     'Protections (these do not change the training mode):': { ...protectionOptions, ...shieldingOptions },
-    'Training:': { ...trainingOptions, words, answers },
-    'Differential privacy:': { ...privacyOptions, ...descriptionOptions },
+    'Training:': { ...trainingOptions, ...descriptionOptions, words, answers },
+    'Differential privacy:': privacyOptions,
     'Output:': runFolder,
   },
   train: {
@@ -117,8 +114,9 @@ export const commandOptions = {
         otherwise: 'never',
       }),
       newHead: toggle('train a new classification head even if the model includes one for these labels'),
+      ...descriptionOptions,
     },
-    'Differential privacy:': { ...privacyOptions, ...descriptionOptions },
+    'Differential privacy:': privacyOptions,
     'Output:': runFolder,
   },
   study: {
@@ -151,6 +149,12 @@ export const commandOptions = {
         '<a=…;b=…>',
         'description of each label, shown to hospitals in the terms; it also initialises the classification head',
       ),
+      maskIdentifiers: toggle('every copy of the model redacts the identifiers in new texts', {
+        otherwise: 'unless most labels of an entity model name identifiers',
+      }),
+      keepIdentifiers: toggle(
+        'no copy of the model redacts new texts; each hospital still decides about its training texts',
+      ),
     },
     'Server and invitations (written to the folder send, or later with cloister invite):': {
       server: text('<url>', 'URL of the study’s server, such as wss://study.example.org'),
@@ -178,7 +182,7 @@ export const commandOptions = {
       ...described,
       ...computeOptions,
       part: choice('<part>', ['test', 'validation', 'all'], 'rows to evaluate on: test, validation or all', {
-        default: 'test',
+        otherwise: 'all rows of a new file; the test set of other data, or with --split',
       }),
       batch: { ...batch, help: 'evaluation batch size', otherwise: '16; 8 for generative tasks' },
       maxTokens: { ...maxTokens, help: 'truncate texts to this many tokens', otherwise: 'the limit used in training' },
@@ -211,7 +215,7 @@ export const commandOptions = {
       ...consentOptions,
     },
     'Output:': {
-      out: text('<file>', 'output file for the predictions: CSV, or an Excel workbook if the name ends in .xlsx', {
+      out: text('<file>', 'output file for the predictions: CSV, an Excel workbook (.xlsx) or JSON Lines (.jsonl)', {
         isNeeded: true,
       }),
       language: choice(

@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 import { assetPath } from '../../common/base/assets.ts';
-import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import type { FileJoin } from '../../common/schemas/datasets/file-join.ts';
 import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
 import { annotatedFilesIn, annotatedKindOf, isAnnotatedKind, openAnnotated } from './annotations/annotated-files.ts';
@@ -21,7 +21,7 @@ import type { ProbedFile } from './probe-file.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import { readProbed } from './read-probed.ts';
 import { shownRecords } from './shown-text.ts';
-import { asSourceFailure, invalid } from './source-failure.ts';
+import { asSourceFailure, EmptySource, invalid } from './source-failure.ts';
 import { openSourceFile, realPathOf } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
 import { listFolder } from './source-folder.ts';
@@ -131,7 +131,7 @@ async function identifyFolder(root: string, options: ReadOptions): Promise<Ident
       if (listed.files.length > listing.files.length)
         throw onlyOtherXml(name, listed.files.length - listing.files.length);
       throw listing.files.length === 0
-        ? failureFor('data-empty', 'folderEmpty', { name })
+        ? new EmptySource(name, failureMessage('folderEmpty', { name }))
         : invalid('folderUnknown', { name });
     }
     default:

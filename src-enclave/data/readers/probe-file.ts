@@ -2,7 +2,7 @@
 // advice on what to do instead.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import { encodingNames } from '../../common/schemas/datasets/source-kinds.ts';
 import { isStandoff } from './annotations/brat.ts';
 import { conllNames, isConll } from './annotations/conll.ts';
@@ -17,7 +17,7 @@ import { listsWithin } from './json-nested.ts';
 import { member, parseJson, textAt } from './json-value.ts';
 import { maximumLineBytes } from './limits.ts';
 import { ReadProgress } from './read-progress.ts';
-import { invalid } from './source-failure.ts';
+import { EmptySource, invalid } from './source-failure.ts';
 import { openSourceFile, readBytes, readRange } from './source-file.ts';
 import { findTableForm } from './table-form.ts';
 import { findWorkbookForm } from './workbook.ts';
@@ -195,7 +195,8 @@ function isAligned(text: string): boolean {
   );
 }
 
-const empty = (file: SourceFile): Failure => failureFor('data-empty', 'fileEmpty', { name: file.name });
+const empty = (file: SourceFile): Failure =>
+  new EmptySource(file.name, failureMessage('fileEmpty', { name: file.name }));
 
 function compareName(
   { name }: SourceFile,

@@ -1,9 +1,12 @@
 // The error messages for a source that is refused. They identify a file by its base name and a position by its line, and never quote a
 // value.
 
-import { type Failure, hasCode, type Wording } from '../../common/base/failure.ts';
+import { realpathSync } from 'node:fs';
+import { basename } from 'node:path';
+import { Failure, type FailureMessage, hasCode, type Wording } from '../../common/base/failure.ts';
 import {
   failureFor,
+  failureMessage,
   failureWith,
   notesPhrase,
   phrase,
@@ -53,13 +56,26 @@ export function asSourceFailure(error: unknown, name: string): unknown {
   return error;
 }
 
+/** A source that has no rows at all, as opposed to rows that cannot be used. A nightly job gets one on a day without letters. */
+export class EmptySource extends Failure {
+  readonly #source: string;
+
+  constructor(source: string, message: FailureMessage) {
+    super('data-empty', message);
+    this.#source = source;
+  }
+
+  /** False if another file was empty, such as a list of refusals that was read with this one. */
+  concerns(path: string): boolean {
+    return [path, realpathSync(path)].some((one) => basename(one) === this.#source);
+  }
+}
+
 /**
  * Returns the failure for a source without rows.
  * @param notes The notes from reading it. If rows were skipped, they explain why none remain.
  */
 export function withoutRows(name: string, notes: readonly SourceNote[]): Failure {
-  return failureFor('data-empty', 'noRows', {
-    name,
-    why: notes.length === 0 ? phrase('onlyHeader') : notesPhrase(notes),
-  });
+  if (notes.length === 0) return new EmptySource(name, failureMessage('noRows', { name, why: phrase('onlyHeader') }));
+  return failureFor('data-empty', 'noRows', { name, why: notesPhrase(notes) });
 }

@@ -1,18 +1,11 @@
 // Implements `cloister dataset add`, which adds the rows of a file to a dataset and predicts them with the model in use.
 
-import { existsSync } from 'node:fs';
-import { DatasetTable } from '../../data/registry/table/dataset-table.ts';
 import type { HospitalData } from '../../data/registry/hospital-data.ts';
 import type { Invocation } from './invocation.ts';
-import { folderOfModel, scoringOf } from '../../workflows/runs/table/table-models.ts';
 import { formatCount } from '../../reports/format.ts';
 import { type AdditionPlan, planAddition } from '../../data/registry/additions/plan-addition.ts';
-import { predictTable } from '../../workflows/runs/table/predict-table.ts';
-import { rowPredictor } from '../../workflows/runs/table/row-predictor.ts';
 import { sayAddition, saySimilarLetter } from '../../common/i18n/addition-messages.ts';
 import { commitAddition } from '../../data/registry/additions/store-addition.ts';
-import { modelUse } from '../../data/registry/table/model-in-use.ts';
-import { usualThreads } from '../../common/options/threads.ts';
 import { awaitsSteward, hasOpenDoubts } from '../../common/schemas/datasets/consent-reading.ts';
 import { expectConfirmedReading } from '../../data/registry/consent-sources/addition-consent.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
@@ -21,55 +14,17 @@ import { withConsentFlags } from './consent-reading-flags.ts';
 import { askConsentReading, describeConsentReading } from './consent-reading-prompts.ts';
 import { terminalPrompter } from './prompter.ts';
 import { Failure } from '../../common/base/failure.ts';
+import { EmptySource } from '../../data/readers/source-failure.ts';
+import { predictAdded, sayPredictedBy } from './model-in-use.ts';
 import { optionalText } from './read-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { withHospital } from './open-hospital.ts';
 import { joinFlags } from './join-table-flags.ts';
 import { describeWithdrawal } from './withdrawal-messages.ts';
 import { wordDetectors } from '../../workflows/runs/word-detectors.ts';
+import { expectPlausible } from '../../data/rows/plausibility.ts';
+import { logOverrides } from '../../workflows/runs/log-overrides.ts';
 import { runFolders } from '../../data/registry/run-traces.ts';
-
-/** Returns null if no model is in use. */
-export async function predictAdded(
-  data: HospitalData,
-  dataset: string,
-  { context }: Invocation,
-  signal: AbortSignal,
-): Promise<number | null> {
-  const inUse = modelUse(data, data.datasets.version(dataset, null).card).modelInUse;
-  const { dataRoot, storeRoot, cores, nowMs } = context;
-  if (inUse === undefined) return null;
-  if (!existsSync(folderOfModel(dataRoot, inUse))) {
-    context.stderr.write(
-      'warning: The model in use was deleted, so no row was predicted. Choose another one in the app.\n',
-    );
-    return null;
-  }
-  const { number, isUnseen } = await scoringOf(data, dataRoot, dataset, inUse);
-  const computer = {
-    storeRoot,
-    threads: usualThreads(cores),
-    engine: 'auto',
-    arithmetic: 'auto',
-    weights: 'stored',
-  } as const;
-  const { openPredictor } = await import('../../workflows/runs/predict/predictor.ts');
-  const model = await openPredictor({ ...computer, adapter: folderOfModel(dataRoot, inUse), model: null });
-  try {
-    const table = new DatasetTable(data, dataset, nowMs);
-    const changed = await predictTable(
-      table,
-      rowPredictor(model, table.card.form),
-      { ...inUse, number },
-      { signal, isUnseen, onProgress: () => {} },
-    );
-    if (changed > 0)
-      context.stderr.write(`Earlier predictions of model ${number} that have changed: ${formatCount(changed)}.\n`);
-    return number;
-  } finally {
-    await model.dispose();
-  }
-}
 
 /** @throws Failure option-invalid. */
 function separateRowsOf({ given }: Invocation): number[] {
@@ -130,7 +85,15 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
   const { signal } = watch;
   await withHospital(asked, {}, async (data) => {
     await context.confine?.({ named: [file, given], own: runFolders(data.datasets) });
-    const plan = await confirmedPlan(data, dataset, file, asked, signal);
+    const plan = await confirmedPlan(data, dataset, file, asked, signal).catch((error: unknown) => {
+      if (error instanceof EmptySource && error.concerns(file)) return null;
+      throw error;
+    });
+    if (plan === null)
+      return print(
+        { dataset, added: 0, changed: 0, unchanged: 0, version: null, model: null },
+        'The file has no rows, so nothing was stored.',
+      );
     const { summary } = plan;
     const [added, changed, unchanged] = [summary.added, summary.changed, summary.unchanged].map((rows) =>
       formatCount(rows),
@@ -144,6 +107,8 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
     ]);
     if (given['dryRun'] === true)
       return print({ dataset, ...summary, version: null, model: null }, 'Nothing was stored.');
+    expectPlausible({ name: summary.fileName, notes: summary.notes }, given['confirmReading'] === true);
+    await logOverrides(data.log, { confirmReading: given['confirmReading'] });
     const before = data.datasets.version(dataset, null).card.version;
     const { card, signed } = await commitAddition(
       data,
@@ -158,9 +123,6 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
     );
     const model = await predictAdded(data, dataset, asked, signal);
     for (const other of plan.others) await predictAdded(data, other.card.dataset, asked, signal);
-    print(
-      { dataset, ...summary, version, model, certificate: signed },
-      model === null ? null : `Model ${model} has predicted the rows without a value.`,
-    );
+    print({ dataset, ...summary, version, model, certificate: signed }, sayPredictedBy(model, dataset));
   }).finally(() => watch.stop());
 }

@@ -125,7 +125,7 @@ async function replyTo(line: string | null, model: Predictor): Promise<object> {
 }
 
 /** @throws Failure data-invalid, option-invalid. */
-async function answerText(text: string, model: Predictor, { say }: Invocation): Promise<void> {
+async function answerText(text: string, model: Predictor, { print }: Invocation): Promise<void> {
   expectTexts(model, false, '"pair" on standard input');
   const [predicted] = await predictTexts(model, [{ text, pair: null }]);
   if (predicted === undefined || !('read' in predicted))
@@ -135,7 +135,7 @@ async function answerText(text: string, model: Predictor, { say }: Invocation): 
     );
   const prediction = plainPrediction(predicted, model.labels);
   const { isTruncated, unlikeTraining } = predicted.read;
-  say([
+  print({ prediction }, [
     prediction.kind === 'label'
       ? `${prediction.label} (probability ${formatPercent(prediction.probabilities[prediction.label] ?? 0)})`
       : JSON.stringify(prediction),

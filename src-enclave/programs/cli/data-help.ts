@@ -13,6 +13,7 @@ export const datasetExamples: Examples = [
   ['dataset list'],
   ['dataset show discharge-letters'],
   ['dataset add discharge-letters november.csv', 'add next month’s letters'],
+  ['dataset use-model discharge-letters 2', 'predict the rows without a value, and later ones, with model 2'],
   ['dataset files discharge-letters'],
   ['dataset remove-file discharge-letters november.csv'],
   ['dataset remove-letter discharge-letters --id D120'],

@@ -69,6 +69,14 @@ const datasetCommands: readonly CommandText[] = [
       await (await import('./add-command.ts')).runAddCommand(name, file, asked),
   },
   {
+    name: 'use-model',
+    arguments: { ...aDataset, '[model]': 'number or name of the model; without it, the models are listed' },
+    summary: 'choose the model that predicts a dataset’s rows',
+    flags: storedFlags,
+    run: async (asked, name = '', model) =>
+      await (await import('./model-in-use.ts')).runUseModelCommand(name, model, asked),
+  },
+  {
     name: 'files',
     arguments: aDataset,
     summary: 'list the files that were imported and added',

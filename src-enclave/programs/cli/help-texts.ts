@@ -20,7 +20,7 @@ export const commonFlags = {
   simulate: flags(
     'data sample task text label model together hospitals compare no-secure-aggregation epsilon out resume',
   ),
-  train: flags('data task text pair label person model adapter epochs batch epsilon out resume'),
+  train: flags('data task text pair label person meanings model adapter epochs batch epsilon out resume'),
   compare: flags('methods estimate data task text label dataset study model hospitals out resume'),
   evaluate: flags('data task text pair label split dataset study adapter model part json'),
   predict: flags('adapter model data sheet text pair id label out language resume overwrite'),
@@ -92,9 +92,10 @@ export const trainExamples: Examples = [
 
 export const evaluateExamples: Examples = [
   ['evaluate --adapter runs/iid/adapter', 'evaluate on the test set of the matching built-in sample'],
+  ['evaluate --adapter runs/mine --data gold.csv', 'evaluate on every row of a new file that has the run’s columns'],
   [
-    'evaluate --adapter runs/mine/adapter --data new.csv --task classification --text note --label ward --part all',
-    'evaluate on every row of a file',
+    'evaluate --model ./published --data gold.csv --task classification --text note --label ward',
+    'evaluate a published classifier',
   ],
 ];
 

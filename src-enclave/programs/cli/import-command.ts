@@ -27,6 +27,7 @@ import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readGivenOrInput } from './read-flags.ts';
 import { withConsentFlags } from './consent-reading-flags.ts';
 import { describeConsentReading } from './consent-reading-prompts.ts';
+import { withLabelColumn, withStoredRoles } from './import-label-column.ts';
 import { withLabelValues } from './import-label-prompts.ts';
 import { answerOnTerminal } from './import-prompts.ts';
 import { describeLabels } from './import-reading.ts';
@@ -103,8 +104,11 @@ export async function runImport(
     if (given['printAnswers'] === true) {
       if (resumed === null) await data.imports.cancel(begun.id);
       const hidden = hasHiddenRows(begun.facts) ? { source: { hiddenRows: 'leave-out', ...begun.answers.source } } : {};
-      const all = { ...begun.suggestions, ...answerPlaceholders, ...begun.answers, ...hidden };
+      const [proposed, aboutLabel] = withLabelColumn(begun.suggestions, begun.facts.source);
+      const all = { ...proposed, ...answerPlaceholders, ...begun.answers, ...hidden };
       context.stdout.write(`${JSON.stringify(all, null, 2)}\n`);
+      if (aboutLabel !== null && begun.answers.fields === undefined)
+        context.stderr.write(`note: ${printable(aboutLabel)}\n`);
       for (const problem of begun.problems.filter(({ code }) => code === 'join-open'))
         context.stderr.write(`note: ${printable(describeProblem(problem))}\n`);
       for (const { message } of isJson ? [] : (begun.facts.source?.notes ?? []))
@@ -337,7 +341,7 @@ async function answersOf(given: GivenFlags): Promise<ImportAnswers | null> {
   } catch {
     throw new Failure('option-invalid', 'The answers file is not valid JSON. Use --print-answers to get a template.');
   }
-  const parsed = importAnswersSchema.safeParse(value);
+  const parsed = importAnswersSchema.safeParse(withStoredRoles(value));
   if (parsed.success) return parsed.data;
   throw new Failure('option-invalid', `The answers file is invalid: ${describeIssues(parsed.error)}.`);
 }

@@ -9,7 +9,9 @@ import { sayPredicted } from '../../common/i18n/prediction-messages.ts';
 import type { PredictionProgress, PredictionSummary } from '../../common/schemas/results/predictions.ts';
 import { formatCount } from '../../reports/format.ts';
 import { longerResponsesAdvice } from '../../workflows/runs/plan/run-warnings.ts';
-import { planPrediction, predictFile } from '../../workflows/runs/predict/predict-file.ts';
+import { EmptySource } from '../../data/readers/source-failure.ts';
+import type { OutputFormat } from '../../workflows/runs/predict/table-formats.ts';
+import { emptyPrediction, planPrediction, predictFile } from '../../workflows/runs/predict/predict-file.ts';
 import { openPredictor } from '../../workflows/runs/predict/predictor.ts';
 import { expectFreePlace, unfinishedFolder } from '../../workflows/runs/predict/unfinished-table.ts';
 import type { Invocation } from './invocation.ts';
@@ -38,6 +40,14 @@ function expectOutputOutsideData(data: string, out: string): void {
     );
 }
 
+/** @throws Failure option-invalid if the name promises a format that is not written. */
+function formatOf(out: string): OutputFormat {
+  const extension = extname(out).toLowerCase();
+  if (/^\.(?:json|tsv|tab|psv|parquet|xlsm?|ods|xml|html?|gz|zst|zip)$/.test(extension))
+    throw new Failure('option-invalid', `predict cannot write ${extension} files. End --out in .csv, .xlsx or .jsonl.`);
+  return extension === '.xlsx' ? 'xlsx' : ['.jsonl', '.ndjson'].includes(extension) ? 'jsonl' : 'csv';
+}
+
 const nothingAnswered = (summary: PredictionSummary): Failure =>
   new Failure(
     'data-invalid',
@@ -45,6 +55,7 @@ const nothingAnswered = (summary: PredictionSummary): Failure =>
   );
 
 function summaryLines(summary: PredictionSummary, out: string): readonly string[] {
+  if (summary.rows === 0) return [`The input has no rows, so an empty table was saved to ${out}.`];
   const { done, cautions, remarks } = sayPredicted(summary, 'en');
   const width = Math.max(0, ...summary.labels.map(({ label }) => label.length));
   const labels = summary.labels.map(({ label, predicted, truly, right }) => {
@@ -71,6 +82,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
   const { consentColumn, consentValues, notConsent } = options;
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
   expectOutputOutsideData(data, out);
+  const format = formatOf(out);
   expectFreePlace(place);
   if (!options.allowUnusable) expectUsable(options.adapter);
   await logOverrides(dataFolders(context.dataRoot).ledger, given);
@@ -90,9 +102,8 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
   const { signal } = watch;
   let written = 0;
   try {
-    const format = extname(out).toLowerCase() === '.xlsx' ? 'xlsx' : 'csv';
     const project = model.form && dictionary !== null ? await projectForm(model.form, dictionary) : undefined;
-    const patients = patientOptions(model.form, { ...options, project, isWorkbook: format === 'xlsx' });
+    const patients = patientOptions(model.form, { ...options, project, isCsv: format === 'csv' });
     const decision = prevalence === null ? model.decision : atPrevalence(model.decision, prevalence / 100);
     const adjusted =
       prevalence === null
@@ -100,28 +111,38 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
         : [
             `The probabilities assume that ${prevalence}% of the rows are “${model.labels[decision?.finding?.label ?? 1]}”.`,
           ];
-    const job = await planPrediction(
-      { ...model, decision, ...(options.keepIdentifiers && !options.maskIdentifiers && { masking: null }) },
-      {
-        path: data,
-        reading: { encoding, sheet, hiddenRows, ...(options.join && { fileColumn: options.join }) },
-        columns: { text, pair, id, label },
-        consent: { consentColumn, consentValues, notConsent },
-        format,
-        language,
-        patients,
-        hasSources: options.sources,
-        maxNewTokens: options.maxNewTokens,
-      },
-      { signal, onProgress: (done, total) => reading.show('reading', done, total) },
-    ).finally(reading.close);
+    const predictor = {
+      ...model,
+      decision,
+      ...(options.keepIdentifiers && !options.maskIdentifiers && { masking: null }),
+    };
+    const request = {
+      path: data,
+      reading: { encoding, sheet, hiddenRows, ...(options.join && { fileColumn: options.join }) },
+      columns: { text, pair, id, label },
+      consent: { consentColumn, consentValues, notConsent },
+      format,
+      language,
+      patients,
+      hasSources: options.sources,
+      maxNewTokens: options.maxNewTokens,
+    };
+    const job = await planPrediction(predictor, request, {
+      signal,
+      onProgress: (done, total) => reading.show('reading', done, total),
+    })
+      .catch((error: unknown) => {
+        if (error instanceof EmptySource && error.concerns(data)) return emptyPrediction(predictor, request);
+        throw error;
+      })
+      .finally(reading.close);
     const onProgress = ({ done, of, secondsLeft }: PredictionProgress): void => {
       written = done;
       const file = basename(data);
       presenter.show({ phase: 'answering', file, unit: 'rows', doneBytes: done, totalBytes: of, secondsLeft });
     };
     const summary = await predictFile(job, place, { signal, onProgress }).finally(() => presenter.close());
-    if (summary.withoutText + summary.tooLong === summary.rows)
+    if (summary.rows > 0 && summary.withoutText + summary.tooLong === summary.rows)
       return reportError(nothingAnswered(summary), context, isJson, 'running cloister predict');
     const withheld =
       options.redcap && summary.toReview

@@ -6,7 +6,7 @@ import { specOf, taskNames } from '../../common/schemas/tasks/index.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import type { CliContext, CommandPlaces } from './cli-context.ts';
 import type { RunCommand } from './commands.ts';
-import { withEarlierFlags } from './from-adapter-flags.ts';
+import { withEarlierFlags, withTrainedDataFlags } from './from-adapter-flags.ts';
 import type { ExitCode } from './exit-codes.ts';
 import type { Descent } from './parent-adapter.ts';
 import { parseEvaluateOptions, parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
@@ -34,7 +34,9 @@ const runCommand =
     const commands: { readonly [Each in keyof Options]: RunCommand<Options[Each]> } = context.commands;
     return await withDatasets(asked, async ({ flags, machine, open, store }) => {
       if (command === 'evaluate' && namesSealedModel(asked)) await store();
-      const all = await withEarlierFlags(flags, context.storeRoot);
+      const all = await (command === 'evaluate'
+        ? withTrainedDataFlags(flags)
+        : withEarlierFlags(flags, context.storeRoot));
       const chosen = await parsed(all, context, () => parse(all, machine));
       const descent = await descentOfRun(chosen, asked, store);
       await context.confine?.({

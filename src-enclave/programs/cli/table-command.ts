@@ -34,7 +34,7 @@ async function currentTable(data: HospitalData, dataset: string, version: number
   const table = new DatasetTable(data, dataset, nowMs, version);
   const model = version === null ? table.model() : null;
   if (model && pendingThreshold(dataRoot, model) !== undefined && scorableModel(data, dataRoot, dataset, model)) {
-    const { predictAdded } = await import('./add-command.ts');
+    const { predictAdded } = await import('./model-in-use.ts');
     await predictAdded(data, dataset, asked, new AbortController().signal);
   }
   return table;

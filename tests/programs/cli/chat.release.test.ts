@@ -153,7 +153,9 @@ it('learns both responses of a conversation in a split study', async () => {
     study: wordsOf(terms),
     hospitals: { ash: ['--data', 'rows.jsonl'] },
   });
-  const { shown } = resultOf(await run(`evaluate --task chat --adapter ${saved.at(-1)} --answers 0 --show 1`));
+  const { shown } = resultOf(
+    await run(`evaluate --task chat --adapter ${saved.at(-1)} --part test --answers 0 --show 1`),
+  );
   expect(shown).toMatchObject([{ written: last }]);
   const words = ['generate', 'Dr. Miller saw bed 12.', '--adapter', saved.at(-1) ?? ''];
   expect(JSON.parse((await cliHere(words, folder, join(folder, 'store'))).lines[0] ?? '')).toMatchObject({

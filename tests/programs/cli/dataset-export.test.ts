@@ -109,3 +109,28 @@ it('does not suggest national numbers as the record ID, and keeps them only with
   data.close();
   expect(await exported('b.csv')).toContain('an earlier release stored unchecked');
 });
+
+it('proposes the only column of yes and no as the label, asks about several, and accepts the role “label”', async () => {
+  const { file, cloister } = commandLine();
+  const write = (columns: string): void => {
+    const rows = Array.from({ length: 24 }, (_, row) => {
+      const cells = columns.split(',').map(() => (row % 2 ? 'yes' : 'no'));
+      return `P${row},The patient was seen on the ward on day ${row}.,${cells.join()}`;
+    });
+    writeFileSync(file('falls.csv'), [`patient_id,letter,${columns}`, ...rows].join('\n'));
+  };
+  write('fell,consent');
+  expect(await cloister('import', file('falls.csv'), '--print-answers')).toMatch(/"fell": "answer"[^]*is proposed/);
+  write('fell,smoker');
+  const asked = await cloister('import', file('falls.csv'), '--print-answers');
+  expect(asked).toMatch(/No label column was recognised.*fell.*smoker/);
+  expect(asked).not.toContain('"answer"');
+  const task = { ...clinicAnswers.task, task: 'classification' };
+  const fields = { columns: { patient_id: 'person', letter: 'text', fell: 'label' } };
+  writeFileSync(
+    file('answers.json'),
+    JSON.stringify({ ...clinicAnswers, task, fields, permission: { when: 'later' } }),
+  );
+  await cloister('import', file('falls.csv'), '--answers', file('answers.json'));
+  expect(await cloister('dataset', 'show', 'letters', '--json')).toMatch(/"name":"fell"[^}]*"use":"answer"/);
+});

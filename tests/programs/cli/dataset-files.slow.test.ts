@@ -6,6 +6,8 @@ import { expect, it } from 'vitest';
 import { changingSite, csvFields } from '../../support/changing-site.ts';
 import { cliHere } from '../../support/cli-here.ts';
 import { type Letter, letter, letterFile, letters } from '../../support/growing-dataset.ts';
+import { wordsOf } from '../../support/command-words.ts';
+import { writeTinyModel } from '../../support/tiny-model.ts';
 import { writePassphrase } from '../../support/steward.ts';
 
 async function terminal(fields: Parameters<typeof changingSite>[1]) {
@@ -73,4 +75,26 @@ it('removes one letter, and erases those of a withdrawn patient', async () => {
   expect(await erase()).toMatchObject({ code: 'option-invalid' });
   await site.withdraw('009');
   expect(await erase()).toMatchObject({ erased: [{ dataset: 'notes' }], kept: [] });
+});
+
+it('predicts added letters once a model was chosen, and accepts a night without letters', async () => {
+  const { site, home, run, add } = await terminal(csvFields);
+  const unlabelled = (from: number, to: number): Letter[] => letters(from, to, { ward: '' });
+  expect(await add('monday.csv', unlabelled(30, 32))).toMatchObject({ added: 2, model: null });
+  expect(await run('use-model', '1')).toMatchObject({ code: 'option-invalid' });
+  const [model, passphrase] = [await writeTinyModel(join(home, 'tiny')), writePassphrase(home)];
+  const train = `train --dataset notes --study pilot --model ${model} --adapter head --threads 1 --out runs/first`;
+  await site.whileClosed(async () => await cliHere(wordsOf(`${train} --passphrase-file ${passphrase}`), home, home));
+  expect(await run('use-model')).toMatchObject({ models: [{ number: 1, id: 'first', isInUse: false }] });
+  expect(await run('use-model', 'first')).toMatchObject({ model: 1 });
+  expect(await add('tuesday.csv', unlabelled(32, 33))).toMatchObject({ added: 1, model: 1 });
+  const open = (await site.rows()).filter(({ human }) => human === null);
+  expect(open.map(({ predicted }) => predicted?.length)).toEqual([1, 1, 1]);
+
+  writeFileSync(join(home, 'wednesday.csv'), 'note_id,patient,note,ward\n');
+  expect(await run('add', 'wednesday.csv')).toMatchObject({ kind: 'result', added: 0, version: null });
+  writeFileSync(join(home, 'refusals.csv'), '');
+  expect(await add('thursday.csv', unlabelled(33, 34), '--opt-out-list', 'refusals.csv')).not.toMatchObject({
+    added: 0,
+  });
 });

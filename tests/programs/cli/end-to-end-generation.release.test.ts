@@ -26,7 +26,9 @@ it('learns one response, and generates it', async () => {
   const training = '--model tiny --targets all --rank 8 --epochs 30 --learning-rate 0.02 --out run'.split(' ');
   const { besideUntrained } = resultOf(await runCli(['train', ...data, ...training], { folder })).test ?? {};
 
-  const { test: published } = resultOf(await runCli(['evaluate', ...data, '--model', 'tiny'], { folder }));
+  const { test: published } = resultOf(
+    await runCli(['evaluate', ...data, '--model', 'tiny', '--part', 'test'], { folder }),
+  );
   expect(published).toMatchObject({ exactMatch: 0 });
   expect(published?.perplexity).toBeCloseTo(besideUntrained?.untrained ?? Number.NaN, 1);
 

@@ -65,6 +65,14 @@ describe('help', () => {
     expect(await helpOf(command.split(' ').toSpliced(-1, 0, 'help').join(' '))).toBe(full);
   });
 
+  it.each(['train', 'simulate'])(
+    'of %s lists --meanings under training, which it serves without ε too',
+    async (name) => {
+      const sections = (await helpOf(`${name} --help`)).split('\n\n');
+      expect(sections.find((section) => listedFlags(section).includes('--meanings'))).toMatch(/^Training:/);
+    },
+  );
+
   it('of the program lists every command under its role', async () => {
     const help = await helpOf('--help');
     for (const { heading, commands } of commandsByRole) {
@@ -83,10 +91,19 @@ describe('help', () => {
 
 describe('an example in the help', () => {
   const lines = allCommands.flatMap(({ text }) => text.examples?.map(([line]) => line) ?? []);
+  const trained = { task: 'classification', text: 'note', label: 'ward' };
   const schemas = new Map<string, (...given: Parameters<typeof planStudy>) => unknown>([
     ['simulate', parseSimulateOptions],
     ['train', parseTrainOptions],
-    ['evaluate', parseEvaluateOptions],
+    // An adapter supplies the task and the columns of a file.
+    [
+      'evaluate',
+      (given, machine) =>
+        parseEvaluateOptions(
+          { ...(given['data'] !== undefined && given['adapter'] !== undefined && trained), ...given },
+          machine,
+        ),
+    ],
     ['study', planStudy],
   ]);
 

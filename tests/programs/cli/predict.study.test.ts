@@ -19,7 +19,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { readRecords } from '../../../src-enclave/data/readers/read-records.ts';
 import { builtProgram } from '../../support/built-programs.ts';
-import { runHere } from '../../support/cli-here.ts';
+import { cliHere, runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { fakeContext } from './support/fake-context.ts';
@@ -262,6 +262,47 @@ describe('new texts', () => {
       at('private'),
       '--allow-unusable',
     ]);
-    expect(last).toMatchObject({ rows: 30, shift: null, isMasked: false });
+    expect(last).toMatchObject({ rows: 30, shift: null });
+  });
+});
+
+describe('a script', () => {
+  it('gets JSON Lines if it asks for them, and no CSV under the name of another format', async () => {
+    const rows = [
+      { id: '007\u2028', text: note(0) },
+      { id: '008', text: '' },
+    ];
+    await predict(write('two.jsonl', rows), 'two-said.jsonl');
+    const lines = readFileSync(at('two-said.jsonl'), 'utf8').trimEnd().split('\n');
+    expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject([
+      { row: 1, id: expect.stringMatching(/^007/), label: 'yes', 'p(yes)': expect.any(Number), note: null },
+      { row: 2, id: '008', label: null, 'p(yes)': null, note: 'not answered: no text' },
+    ]);
+    expect((await predict(at('two.jsonl'), 'two.parquet')).last).toMatchObject({ code: 'option-invalid' });
+  });
+
+  it.each([
+    ['header.csv', 'id,text\n'],
+    ['nothing.jsonl', ''],
+  ])('gets an empty table for %s, which has no rows', async (name, content) => {
+    writeFileSync(at(name), content);
+    expect(await predict(at(name), `${name}.csv`)).toMatchObject({ exitCode: 0, last: { rows: 0 } });
+    expect(readFileSync(at(`${name}.csv`), 'utf8')).toMatch(/^\uFEFFrow,id,label,.*\r\n$/);
+  });
+
+  it('gets a result line from `answer` with a text', async () => {
+    const { lines } = await cliHere(['answer', note(0), '--adapter', 'run', '--threads', '1'], folder, at('store'));
+    expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject([
+      { kind: 'result', command: 'answer', prediction: { label: 'yes' } },
+    ]);
+  });
+
+  it('evaluates a new file whole, with the task and columns of the run', async () => {
+    write('gold.jsonl', noteRows(60));
+    const rowsOf = async (flags: string) =>
+      resultOf(await runHere(wordsOf(`evaluate --adapter run --threads 1 ${flags}`), folder)).test?.examples;
+    expect(await rowsOf('--data gold.jsonl')).toBe(60);
+    expect(await rowsOf('--data gold.jsonl --split 0.8')).toBe(6);
+    expect(await rowsOf('--data train.jsonl')).toBe(12);
   });
 });

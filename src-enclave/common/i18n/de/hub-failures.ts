@@ -52,6 +52,8 @@ export const hubFailures = {
     'Um {{repo}} herunterzuladen, müssen Sie seiner Lizenz zustimmen. Stimmen Sie ihr unter {{page}} zu{{account}}.',
   hubWithTokenOwner: ', und zwar mit dem Konto, zu dem das Zugangstoken gehört',
   hubWithNewToken: ', und hinterlegen Sie ein Zugangstoken für Ihr Konto',
+  hubBlocked:
+    'Der Zugriff auf {{repo}} wurde verweigert (Status 403). Möglicherweise bietet ein Mirror dieses Modell nicht an, oder ein Proxy blockiert es. Prüfen Sie {{page}} und ein etwaiges Zugangstoken, fragen Sie den Betreiber, oder fügen Sie das Modell aus einem Ordner hinzu.',
   hubDenied:
     'Der Hub hat den Zugriff auf {{repo}} verweigert. Möglicherweise ist das Zugangstoken abgelaufen, der Lizenz wurde nicht zugestimmt, oder das Modell existiert nicht. Prüfen Sie das Token und {{page}}.',
   hubDeniedWithoutToken:

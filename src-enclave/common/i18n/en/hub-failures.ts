@@ -45,6 +45,8 @@ export const hubFailures = {
   hubLicenceNeeded: 'To download {{repo}}, you must accept its licence. Accept the licence at {{page}}{{account}}.',
   hubWithTokenOwner: ' with the account that owns the access token',
   hubWithNewToken: ' and provide an access token for your account',
+  hubBlocked:
+    'Access to {{repo}} was refused (status 403). A mirror may not offer this model, or a proxy may block it. Check {{page}} and any access token, ask the operator, or add the model from a folder.',
   hubDenied:
     'The hub denied access to {{repo}}. The access token may have expired, the licence may not have been accepted, or the model may not exist. Check the token and {{page}}.',
   hubDeniedWithoutToken:

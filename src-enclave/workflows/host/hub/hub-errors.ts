@@ -51,8 +51,10 @@ export function licenceFailure({ repo, page }: HubSubject, hasToken: boolean): F
 }
 
 function forbidden(status: number, code: string | null, subject: HubSubject, hasToken: boolean): Failure {
-  if (code === 'GatedRepo' || (status === 403 && code === null)) return licenceFailure(subject, hasToken);
+  if (code === 'GatedRepo') return licenceFailure(subject, hasToken);
   const { repo, page } = subject;
+  // The hub marks a gate with that code (`hf_raise_for_status` in huggingface_hub). A mirror or a proxy refuses without it.
+  if (status === 403) return failureFor('hub-forbidden', 'hubBlocked', { repo, page });
   // The hub gives the same response for models that do not exist, so as not to reveal which private ones do.
   return failureFor('hub-forbidden', hasToken ? 'hubDenied' : 'hubDeniedWithoutToken', { repo, page });
 }

@@ -34,7 +34,7 @@ import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import { versionWithoutOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
-import { chosenDecoding } from '../predict/chosen-decoding.ts';
+import { chosenDecoding } from '../../../common/options/decoding.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -104,7 +104,7 @@ export async function* evaluate(
       { labels, isForEvaluation: true },
       controls,
     );
-  const { dataset: chosen, registered, isRunSplit, warnings } = await openWithRunSplit(options, open);
+  const { dataset: chosen, registered, part, isRunSplit, warnings } = await openWithRunSplit(options, open);
   if (registered === null) expectPlausible(chosen, options.confirmReading);
   const dataset = published === null ? chosen : inPublishedOrder(chosen, published, options.labels !== null);
   const classes = classesOf(definition.head);
@@ -137,14 +137,15 @@ export async function* evaluate(
     );
   const { maxTokens } = reading;
   const { train, validation, test } = dataset.examples;
-  const examples =
-    options.part === 'all' ? [...train, ...validation, ...test] : options.part === 'test' ? test : validation;
+  const examples = part === 'all' ? [...train, ...validation, ...test] : part === 'test' ? test : validation;
+  if (part === 'all' && options.part === null && warnings.length === 0)
+    yield { kind: 'status', message: 'Evaluating all rows of the file, which must not have been used for training.' };
   const wanted = { ...dataset, examples: { train: [], validation: [], test: examples } };
   const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
   const { texts, truncated } = encoded.test;
   for (const warning of warnings) yield { kind: 'warning', ...warning };
   const leakage = isRunSplit ? await leakageOf(chosen, signal) : null;
-  const leaked = (options.part === 'validation' ? leakage?.inValidation() : leakage?.inTest()) ?? noLeakedRows;
+  const leaked = (part === 'validation' ? leakage?.inValidation() : leakage?.inTest()) ?? noLeakedRows;
   if (truncated > 0) {
     yield {
       kind: 'warning',
@@ -194,7 +195,7 @@ export async function* evaluate(
             await import('./generated-examples.ts')
           ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal);
     const metrics = { ...evaluation.metrics, ...written, ...leakageMetrics(leaked, evaluation, texts) };
-    const split = options.part === 'validation' ? 'validation' : 'test';
+    const split = part === 'validation' ? 'validation' : 'test';
     hasResult = true;
     yield { kind: 'evaluation', setting: 'train', hospital: null, round: null, split, metrics, confusion };
     yield {

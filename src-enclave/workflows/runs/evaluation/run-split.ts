@@ -1,15 +1,19 @@
 // Opens the data of `cloister evaluate`. If it is the file that the adapter's run was trained on, it is split as in that run, because any
-// other split would put training rows into the test set.
+// other split would put training rows into the test set. Any other file is evaluated whole.
 
+import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { sha256OfSource } from '../../../data/readers/source-digest.ts';
 import { splitSha256 } from '../../../data/rows/split.ts';
 import type { TaskDataset } from '../../../data/rows/task-data.ts';
+import { readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import type { EvaluateOptions } from '../../../common/options/run-options.ts';
 import { consentOptions } from '../../../common/options/table.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
 import { readRunOptions, readRunPlan } from '../folder/run-folder.ts';
 import type { RunWarning } from '../plan/run-warnings.ts';
@@ -19,8 +23,13 @@ import type { ChosenData } from '../run-data.ts';
 type Values = Readonly<Record<string, unknown>>;
 type Run = { readonly data: RunPlan['data']; readonly saved: Values };
 
-/** `isRunSplit` is true if the dataset's training set is known to be the one that the adapter was trained on. */
-type SplitData = ChosenData & { readonly isRunSplit: boolean; readonly warnings: readonly RunWarning[] };
+type SplitData = ChosenData & {
+  /** The rows to evaluate. */
+  readonly part: NonNullable<EvaluateOptions['part']>;
+  /** True if the dataset's training set is known to be the one that the adapter was trained on. */
+  readonly isRunSplit: boolean;
+  readonly warnings: readonly RunWarning[];
+};
 
 const splitOptions = ['split', 'seed', 'person', 'keepsPeople', 'mostRows', 'hiddenRows', 'readerVersion'];
 /** These decide which patients a file has. */
@@ -52,6 +61,15 @@ async function runOf(adapter: string): Promise<Run> {
   return { data, saved: await readRunOptions(folder, command) };
 }
 
+/** Returns the adapter's task and, if it is in a run's folder, that run's columns, as command-line flags. @throws Failure adapter-invalid. */
+export async function trainedDataFlags(adapter: string): Promise<Values> {
+  const task = readSidecar(adapterFolder(adapter))?.task;
+  if (task === undefined) return {};
+  const [{ columns, usualColumns = {} }, run] = [specOf(task), await orNull(runOf(adapter))];
+  const needed = columns.filter((name) => !(name in usualColumns) && typeof run?.saved[name] === 'string');
+  return { task, ...Object.fromEntries(needed.map((name) => [name, run?.saved[name]])) };
+}
+
 /** Returns the options with those of the run's split, unless the user gave others. */
 function withSplitOf({ saved }: Run, options: EvaluateOptions): EvaluateOptions {
   const adopted = Object.entries(saved).filter(
@@ -80,14 +98,16 @@ async function isFileOf({ data, saved }: Run, { data: path, sheet }: EvaluateOpt
   return data.sha256 === (await sha256OfSource(path).catch(() => null));
 }
 
-/** @throws Failure as `open` does with the user's own options. */
+/** @throws Failure option-invalid if the options draw another test set from the run's file, and as `open` does with the user's own options. */
 export async function openWithRunSplit(
   options: EvaluateOptions,
   open: (options: EvaluateOptions) => Promise<ChosenData>,
 ): Promise<SplitData> {
-  const { adapter, part, split } = options;
+  const { adapter, data, split, given } = options;
   const run = adapter === null ? null : await orNull(runOf(adapter));
   const isRunFile = run !== null && (await isFileOf(run, options));
+  const isNewFile = data !== null && !isRunFile && !given.includes('split');
+  const part = options.part ?? (isNewFile ? 'all' : 'test');
   const asInRun = isRunFile && part !== 'all' && run.saved['data'] !== null ? withSplitOf(run, options) : null;
   const opened = asInRun && (await orNull(open(asInRun)));
   // The run may have had no validation set.
@@ -95,15 +115,21 @@ export async function openWithRunSplit(
   const chosen = isAdopted ? opened : await open(options);
   const result = (code: keyof typeof warnings | null, isRunSplit = false): SplitData => ({
     ...chosen,
+    part,
     isRunSplit,
     warnings: code === null ? [] : [{ code, message: warnings[code] }],
   });
   if (run !== null && (options.data === null ? run.data.sha256 === chosen.dataset.sha256 : isRunFile)) {
     if (part === 'all') return result('training-rows-included');
-    return hasSplitOf(run, chosen.dataset, isAdopted ? asInRun : options)
-      ? result(null, true)
-      : result('split-differs');
+    const used = isAdopted ? asInRun : options;
+    if (hasSplitOf(run, chosen.dataset, used)) return result(null, true);
+    // A split file may name rows that the run did not use, and without a fingerprint the difference is not certain.
+    if (options.data !== null && used.split?.kind === 'ratio' && run.saved['splitSha256'] !== undefined)
+      throw failureFor('option-invalid', 'otherSplit');
+    return result('split-differs');
   }
+  // A file that has the name of the run's file is probably a later export of it.
+  if (isNewFile && options.part === null && basename(data) === run?.data.name) return result('split-unknown');
   // A split file or a sample states its test set. A ratio draws a new one, and so does another import.
   const isDrawn = split?.kind === 'ratio' || (run !== null && chosen.registered !== null);
   return result(adapter !== null && part !== 'all' && isDrawn ? 'split-unknown' : null);

@@ -64,14 +64,14 @@ type Asked = {
   readonly perPatient: string | null;
   readonly redcap: boolean;
   readonly id: string | null;
-  readonly isWorkbook: boolean;
+  readonly isCsv: boolean;
   readonly project?: Form | undefined;
 };
 
 /** Returns null if each letter gets its own row. @throws Failure option-invalid. */
 export function patientOptions(
   form: Form | undefined,
-  { perPatient, redcap, id, isWorkbook, project }: Asked,
+  { perPatient, redcap, id, isCsv, project }: Asked,
 ): PatientOptions | null {
   if (perPatient === null && !redcap) return null;
   if (form === undefined)
@@ -84,7 +84,7 @@ export function patientOptions(
       'REDCap takes one row for each record. Say which letter’s value counts, for example with --per-patient last.',
     );
   if (!redcap) return { rules: rulesOf(form, perPatient), recordId: null };
-  if (isWorkbook) throw invalid('REDCap imports CSV files. Give --out a name that ends in .csv.');
+  if (!isCsv) throw invalid('REDCap imports CSV files. Give --out a name that ends in .csv.');
   const foreign = (project ?? form).fields.find(({ name }) => !/^[a-z][a-z\d_]*$/.test(name));
   if (foreign)
     throw fieldFailure(foreign.name, 'is not a REDCap variable name. Give the project’s data dictionary as --schema.');

@@ -12,7 +12,6 @@ import type { ReadControls } from '../../../data/readers/source-types.ts';
 import {
   unsureBelow,
   type PredictionProgress,
-  type PredictionRequest,
   type PredictionSummary,
 } from '../../../common/schemas/results/predictions.ts';
 import { wordTensors } from '../../../ml/model/adapters/word-file.ts';
@@ -33,7 +32,7 @@ import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { answerCases, readCases, type Prediction } from './predict-texts.ts';
 import { expectTexts, type Predictor } from './predictor.ts';
 import { containsLines } from './saved-lines.ts';
-import { tableWriter, type TableWriter } from './table-formats.ts';
+import { tableWriter, type OutputFormat, type TableWriter } from './table-formats.ts';
 import { countSpans } from './span-lines.ts';
 import { notesOn, tableFor, type TableOptions } from './table-lines.ts';
 import { addText, noTexts, shiftFrom } from './text-profile.ts';
@@ -53,11 +52,11 @@ const maxChunkCharacters = 64_000;
  */
 const tableRevision = '0.1.0';
 
-type TableRequest = Pick<PredictionRequest, 'format'> &
-  TableOptions & {
-    /** The limit on responses, if the user set one. */
-    readonly maxNewTokens?: number | null;
-  };
+type TableRequest = TableOptions & {
+  readonly format: OutputFormat;
+  /** The limit on responses, if the user set one. */
+  readonly maxNewTokens?: number | null;
+};
 
 type PredictionJob = TableRequest & NewSource & { readonly model: Predictor; readonly survey: Survey };
 
@@ -91,6 +90,12 @@ export async function planPrediction(
   return { ...request, refusals, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
 }
 
+/** Returns the job for a source without rows, whose table has only its header. */
+export function emptyPrediction(model: Predictor, request: TableRequest & NewSource): PredictionJob {
+  const survey = { rows: 0, characters: 0, sha256: '', notes: [], firstWithoutId: null, origins: new Map() };
+  return { ...request, model, survey };
+}
+
 /** Returns everything about a model that determines its predictions. */
 export function identityOf(model: Predictor): readonly unknown[] {
   const { task, labels, masking, decision, checkpoint, parameters, session } = model;
@@ -117,7 +122,7 @@ function fingerprintOf(job: PredictionJob): string {
     ...(model.extractor ? [model.form] : []),
     ...(maxNewTokens ? [maxNewTokens] : []),
     ...(hasSources ? ['sources'] : []),
-    ...(model.decoding === 'summary' ? ['summary'] : []),
+    ...((model.decoding ?? 'plain') === 'plain' ? [] : [model.decoding]),
   ]);
 }
 
@@ -140,7 +145,8 @@ export async function* piecesOf<Row extends Case>(
 
 /** Yields each chunk with its encoded texts. `read` is null for chunks within the first `done` rows, which were predicted earlier. */
 async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal) {
-  const { model } = job;
+  const { model, survey } = job;
+  if (survey.rows === 0) return;
   let rows = 0;
   for await (const piece of piecesOf(newRows(job, model, { signal }), chunkRowsOf(model))) {
     rows += piece.length;

@@ -1,12 +1,17 @@
-// Writes a table line by line as CSV or as an Excel workbook. Text is written so that a spreadsheet never interprets it as a formula.
+// Writes a table line by line as CSV, an Excel workbook or JSON Lines. A spreadsheet never interprets its text as a formula.
 
 import { createReadStream, createWriteStream } from 'node:fs';
+import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { z } from 'zod';
 import type { TableFormat } from '../../../common/schemas/results/predictions.ts';
 import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
 
 export type Cell = string | number;
+
+/** JSON Lines is for programs, so only the command line offers it. */
+export type OutputFormat = TableFormat | 'jsonl';
 
 export type TableWriter = {
   /** The name of the file that the lines are written to. */
@@ -94,5 +99,30 @@ const workbook: TableWriter = {
   },
 };
 
-export const tableWriter = (format: TableFormat, language: ResultLanguage): TableWriter =>
-  format === 'xlsx' ? workbook : csv(language);
+/** The two Unicode separators are escaped, because some readers, such as Node's `readline`, end a line at them. */
+const jsonLine = (value: unknown): string =>
+  `${JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
+
+const cellsSchema = z.array(z.union([z.string(), z.number(), z.null()]));
+
+/** Turns lines of cells into objects, whose keys are the cells of the first line. An empty cell becomes null. */
+async function* objectsOf(lines: string): AsyncGenerator<string, void, void> {
+  let heads: readonly string[] | undefined;
+  for await (const line of createInterface({ input: createReadStream(lines), crlfDelay: Infinity })) {
+    const cells = cellsSchema.parse(JSON.parse(line)).map((cell) => (cell === '' ? null : cell));
+    if (heads === undefined) heads = cells.map(String);
+    else yield jsonLine(Object.fromEntries(heads.map((head, at) => [head, cells[at]])));
+  }
+}
+
+const jsonLines: TableWriter = {
+  linesFile: 'cells.jsonl',
+  maxLines: Infinity,
+  start: '',
+  line: jsonLine,
+  pack: async (lines, table) =>
+    await pipeline(objectsOf(lines), createWriteStream(table, { mode: 0o600, flush: true })),
+};
+
+export const tableWriter = (format: OutputFormat, language: ResultLanguage): TableWriter =>
+  format === 'xlsx' ? workbook : format === 'jsonl' ? jsonLines : csv(language);

@@ -49,6 +49,14 @@ it('reports a fine-grained token’s missing permission, and a proxy that requir
   );
 });
 
+it('asks for a licence only if the hub says that the model is gated', async () => {
+  const hub = await startTestHub(files);
+  const refused = async (headers: Record<string, string>) =>
+    await download(hub, { fetch: async () => new Response('', { status: 403, headers }) });
+  await expect(refused({})).rejects.toThrow(failing('hub-forbidden', /^(?!.*licence).*A mirror may not offer/));
+  await expect(refused({ 'x-error-code': 'GatedRepo' })).rejects.toThrow(failing('hub-forbidden', /its licence/));
+});
+
 it.each(['../evil', '/etc/passwd', 'a/../../b', String.raw`..\evil`, 'runs/2024-05-01T12:00:00_host'])(
   'skips the listed file %j, which no model needs',
   async (path) => {
