@@ -144,6 +144,7 @@ export {
 export * from '../../src-enclave/common/schemas/results/run-events.ts';
 export * from '../../src-enclave/common/schemas/results/run-finding.ts';
 export * from '../../src-enclave/common/schemas/results/unusable-model.ts';
+export { isReadingRemark } from '../../src-enclave/common/i18n/reading-remarks.ts';
 export { verdictMessages } from '../../src-enclave/common/i18n/verdict-messages.ts';
 export * from '../../src-enclave/common/schemas/results/run-record.ts';
 export * from '../../src-enclave/common/schemas/results/run-links.ts';

@@ -7,6 +7,7 @@ import type { CellOptions } from './consent-cells.ts';
 import { type FileDecision, type PatientDecision, decidedAt, prevailingOf } from './consent-decisions.ts';
 import { ConsentWording, codesIn } from './fhir-codes.ts';
 import type { Coverage, DatedCoverage } from './fhir-coverage.ts';
+import { containedConsents, endedStateOf } from './fhir-indirect-consent.ts';
 import { kindOf } from './fhir-kinds.ts';
 import { readProvisions } from './fhir-provisions.ts';
 import type { Reading } from './fhir-reading.ts';
@@ -118,9 +119,11 @@ export class FhirConsents {
   add(resource: object): void {
     const id = textAt(resource, 'id');
     this.#servers.add(resource);
-    for (const reference of deletedBy(resource) ?? [])
-      if (reference.startsWith('Consent/')) this.#deleted.add(reference);
-    if (typeOf(resource) === 'Consent') this.#addConsent(resource, id === '' ? '' : `Consent/${id}`);
+    for (const deleted of deletedBy(resource) ?? []) if (deleted.startsWith('Consent/')) this.#deleted.add(deleted);
+    const reference = id === '' ? '' : `${typeOf(resource)}/${id}`;
+    if (typeOf(resource) === 'Consent') this.#addConsent(resource, reference);
+    if (typeOf(resource) === 'ResearchSubject') this.#addSubject(resource, reference);
+    for (const consent of containedConsents(resource)) this.#addConsent(consent, '', true);
     if (typeOf(resource) !== 'Patient' || id === '') return;
     this.#patientIds.add(id);
     for (const key of listOf(member(resource, 'identifier')).map(identifierOf))
@@ -156,13 +159,43 @@ export class FhirConsents {
     };
   }
 
-  #addConsent(consent: object, reference: string): void {
-    const { recency } = versionOf(consent);
+  /** Returns the recency of this version of a resource, and remembers that of the newest. */
+  #seeVersion(resource: object, reference: string): number {
+    const { recency } = versionOf(resource);
     if (reference !== '') this.#newest.set(reference, Math.max(recency, this.#newest.get(reference) ?? 0));
+    return recency;
+  }
+
+  /** Only a person knows whether leaving that study also concerns this use of the data. */
+  #addSubject(subject: object, reference: string): void {
+    const recency = this.#seeVersion(subject, reference);
+    const state = endedStateOf(subject);
+    if (state === undefined) return;
+    const kind = `research subject ${state}`;
+    const meaning = this.#answers.get(kind);
+    const patient = member(subject, 'individual') ?? member(subject, 'subject');
+    const verdict: Verdict = meaning === 'refused' ? { decision: 'refused' } : undecided('conditions');
+    this.#resources.push({
+      kind,
+      proposed: null,
+      reference,
+      recency,
+      patient: textAt(patient, 'reference'),
+      identifier: identifierOf(member(patient, 'identifier')),
+      entry: meaning === 'none' || meaning === 'consented' ? null : { ...verdict, atMs: null, coverage: null },
+    });
+  }
+
+  /** @param isContained A contained permission may concern only the resource that holds it, so it admits nobody. */
+  #addConsent(consent: object, reference: string, isContained = false): void {
+    const recency = this.#seeVersion(consent, reference);
     if (['draft', 'proposed', 'not-done'].includes(textAt(consent, 'status'))) return;
     const parsed = parseConsent(consent, this.#wording);
     const reading = readProvisions(parsed);
     const kind = kindOf(parsed);
+    const entry = this.#entryOf(consent, this.#answers.get(kind) ?? reading.proposed, reading, parsed.base);
+    const isIgnored = isContained && entry?.decision === 'consented';
+    if (isIgnored && reading.proposed === 'consented') return;
     this.#resources.push({
       kind,
       proposed: reading.proposed,
@@ -170,7 +203,7 @@ export class FhirConsents {
       recency,
       patient: patientReferenceOf(consent),
       identifier: identifierOf(member(consent, 'patient', 'identifier') ?? member(consent, 'subject', 'identifier')),
-      entry: this.#entryOf(consent, this.#answers.get(kind) ?? reading.proposed, reading, parsed.base),
+      entry: isIgnored ? null : entry,
     });
   }
 

@@ -31,7 +31,8 @@ export class ExportServers {
   readonly #servers = new Set(['']);
 
   add(resource: object): void {
-    if (!['Consent', 'Patient'].includes(typeOf(resource))) this.#servers.add(serverOf(patientReferenceOf(resource)));
+    if (!['Consent', 'Patient', 'ResearchSubject'].includes(typeOf(resource)))
+      this.#servers.add(serverOf(patientReferenceOf(resource)));
   }
 
   isLocal(reference: string): boolean {

@@ -182,7 +182,9 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
   const isWanted = (text: string): boolean =>
     (isUnseen = index.versions.see(text)) ||
     text.includes('"relatesTo"') ||
-    /"resourceType"\s*:\s*"(?:Patient|Consent|Condition|Binary|Bundle)"|"reference"\s*:\s*"https?:/.test(text);
+    /"resourceType"\s*:\s*"(?:Patient|Consent|ResearchSubject|Condition|Binary|Bundle)"|"reference"\s*:\s*"https?:/.test(
+      text,
+    );
   const servers = new ExportServers();
   const links: (readonly [id: string, reference: string])[] = [];
   for (const one of source.files)

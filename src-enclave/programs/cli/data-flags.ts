@@ -48,6 +48,7 @@ export const addFlags: readonly FlagGroup[] = [
     ['--replace-letters', 'confirm that letters without a record ID replace the stored ones that they nearly equal'],
     ['--keep-both', 'confirm that letters without a record ID that resemble stored ones are separate letters'],
     ['--separate-rows <rows>', 'rows of the file that are separate letters in any case, such as 3,17'],
+    ['--confirm-reading', 'continue although the plausibility check suggests that the file was misread'],
     ['--add-erased', 'store letters again that a steward has removed or erased'],
   ],
   consentSourceGroup,

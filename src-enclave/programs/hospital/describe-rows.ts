@@ -20,7 +20,8 @@ import { remarks } from '../../common/i18n/en/findings.ts';
 export function describeRows({ invitation: { terms, validates }, job, model }: Opened): HospitalEvent[] {
   const { train, validation, test, notes } = model;
   const held = `${validation.length} for validation, ${test.length} for testing`;
-  const few = fewCasesIn(model, model.labels);
+  // Pooled results add up the cases of all hospitals, and say if those are too few.
+  const few = terms.counts?.results === undefined ? fewCasesIn(model, model.labels) : null;
   const cases = few && `The test set has too few “${few.label}” rows (${few.count}) to measure sensitivity reliably.`;
   const privacy = validates ? null : effectivePrivacy(terms, job);
   const rows = validates ? `${test.length} for testing` : `${train.length} for training, ${held}`;

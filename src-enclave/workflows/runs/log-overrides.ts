@@ -2,7 +2,7 @@
 
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 
-const overridingOptions = ['notConsent', 'withoutPerson', 'keepIdentifiers', 'allowUnusable'];
+const overridingOptions = ['notConsent', 'withoutPerson', 'keepIdentifiers', 'allowUnusable', 'confirmReading'];
 
 /** @param log The audit log, or its folder. @throws Failure disk-full, no-permission. */
 export async function logOverrides(log: AuditLog | string, options: Readonly<Record<string, unknown>>): Promise<void> {

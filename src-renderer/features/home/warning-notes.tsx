@@ -1,7 +1,7 @@
 // Shows the warnings of a run or a study in the user's language. Those that need no action are in a collapsed section.
 
 import type { ReactElement } from 'react';
-import { renderWarning, type RunPlan, type RunRecord } from '../../../src-main/contract/index.ts';
+import { isReadingRemark, renderWarning, type RunPlan, type RunRecord } from '../../../src-main/contract/index.ts';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -18,9 +18,10 @@ export function WarningNotes({ warnings, isMinor, plan = null }: WarningNotesPro
   const { t, language } = useTexts();
   const notesOf = (chosen: readonly Warning[]): readonly ReactElement[] => {
     // A warning of another release has no translation, so its English message or its code is shown.
-    const texts = chosen.map((warning) => renderWarning(warning, language, plan) ?? warning.message ?? warning.code);
-    return [...new Set(texts)].map((text) => (
-      <Note tone="caution" key={text}>
+    const textOf = (warning: Warning): string =>
+      renderWarning(warning, language, plan) ?? warning.message ?? warning.code;
+    return Array.from(new Map(chosen.map((warning) => [textOf(warning), warning])), ([text, { note }]) => (
+      <Note tone={isReadingRemark(note?.code) ? 'info' : 'caution'} key={text}>
         {text}
       </Note>
     ));

@@ -6,6 +6,7 @@ import {
   type DatasetEntry,
   type FailureRecord,
   noLabelFilter,
+  isDoubt,
   sayAddition,
 } from '../../../src-main/contract/index.ts';
 import { type AdditionChoices, isFromFolder } from '../../../src-main/contract/dataset-files.ts';
@@ -24,6 +25,7 @@ import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { useFileRelease } from '../../app/release-file.ts';
 import { useSourceChoice } from '../../app/use-source-choice.ts';
+import { Doubts } from '../dataset-import/reading-check.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { Loading } from '../frame/loading.tsx';
@@ -44,11 +46,13 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
   const [replacesTexts, setReplacesTexts] = useState(false);
   const [editedConsent, setEditedConsent] = useState<ConsentAnswer | null>(null);
   const [dismissed, setDismissed] = useState<FailureRecord | null>(null);
+  const [confirmsReading, setConfirmsReading] = useState(false);
   const [isAdding, setAdding] = useState(false);
   useFileRelease(request?.ticket);
   useFileRelease(request?.table?.ticket);
   const choice = useSourceChoice(async (file) => {
     setReplacesTexts(false);
+    setConfirmsReading(false);
     setEditedConsent(null);
     setRequest({ ...file, choices: {} });
   });
@@ -95,10 +99,11 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
     if (shown?.otherPatients?.isOpen) return t('question.add.explainPatients');
     if (shown?.similarLetters?.isOpen) return t('question.add.explainSimilar');
     if (shown?.hasEffect === false) return t('question.add.nothing');
-    return shown?.needsConfirmation && !replacesTexts
-      ? t('importing.signOff.blockedStatements', { count: 1 })
-      : undefined;
+    const isOpen = [shown?.needsConfirmation && !replacesTexts, shown?.notes.some(isDoubt) && !confirmsReading];
+    const count = isOpen.filter(Boolean).length;
+    return count > 0 ? t('importing.signOff.blockedStatements', { count }) : undefined;
   };
+  const remarks = shown?.notes.filter((note) => !isDoubt(note)) ?? [];
   const close = (): void => {
     setRequest(null);
     setDismissed(choice.failure);
@@ -164,10 +169,11 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
                   }))}
                 />
                 <div>
-                  {[...sayAddition(shown, language), t('question.add.help')].map((remark) => (
+                  {[...sayAddition({ ...shown, notes: remarks }, language), t('question.add.help')].map((remark) => (
                     <p key={remark}>{remark}</p>
                   ))}
                 </div>
+                <Doubts notes={shown.notes} isConfirmed={confirmsReading} onConfirm={setConfirmsReading} />
                 <AdditionChoiceFields
                   summary={shown}
                   choices={request.choices}

@@ -175,3 +175,32 @@ it('keeps each name of a patient once, however many versions repeat it', () => {
     'Birch',
   ]);
 });
+
+it('reads a contained Consent as a refusal of the resource’s patient, but never as a consent', () => {
+  const consents = new FhirConsents(options);
+  const containing = (rule: object, patient?: object) => ({ contained: [fhirConsent(0, { ...rule, patient })] });
+  consents.add({ resourceType: 'Patient', id: 'p1', ...containing(deny, { reference: '#' }) });
+  consents.add({ resourceType: 'DocumentReference', subject: { reference: 'Patient/p2' }, ...containing(deny) });
+  consents.add({ resourceType: 'Patient', id: 'p3', ...containing(permit()) });
+  expect(consents.result().decisions).toMatchObject([
+    { patientId: 'p1', decision: 'refused' },
+    { patientId: 'p2', decision: 'refused' },
+  ]);
+});
+
+it.each([
+  [undefined, ['undecided', 'undecided']],
+  ['refused', ['refused', 'refused']],
+  ['consented', []],
+] as const)('asks about withdrawn research subjects of R4 and R5, and applies the answer %s', (answer, decisions) => {
+  const kind = 'research subject withdrawn';
+  const consents = new FhirConsents(options, answer && { [kind]: answer });
+  const subjects = [
+    { status: 'withdrawn', individual: { reference: 'Patient/p1' } },
+    { progress: [{ subjectState: { coding: [{ code: 'withdrawn' }] } }], subject: { reference: 'Patient/p2' } },
+    { status: 'on-study', individual: { reference: 'Patient/p3' } },
+  ];
+  for (const subject of subjects) consents.add({ resourceType: 'ResearchSubject', ...subject });
+  expect(consents.result().kinds).toEqual([{ kind, resources: 2, proposed: null }]);
+  expect(consents.result().decisions.map(({ decision }) => decision)).toEqual(decisions);
+});

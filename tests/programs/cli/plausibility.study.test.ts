@@ -1,6 +1,6 @@
 // Every entry point stops at a file whose texts are only numbers, and continues once the user has confirmed the reading.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
@@ -13,6 +13,7 @@ import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import type { Prompter } from '../../../src-enclave/programs/cli/prompter.ts';
 import { importStepIds } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
 import { taskDatasetOf } from '../../../src-enclave/data/registry/stored-rows.ts';
+import { readEntries } from '../../../src-enclave/security/ledger/read-chain.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
 import {
@@ -70,6 +71,33 @@ it.each(['train', 'simulate --hospitals 2 --rounds 1'])('%s stops before it writ
     expect.objectContaining({ note: expect.objectContaining({ code: 'texts-numbers' }) }),
   );
   expect(JSON.stringify(confirmed.events)).not.toMatch(/Labels as read|row 1:/);
+});
+
+it.each([
+  ['texts that are their own labels', '--text label', '', 'the same as the label'],
+  ['a file that ends in the middle of a row', '--text note', '\n1 2 7,40', 'middle of a row'],
+])('train stops at %s', async (_, column, ending, reason) => {
+  const { folder, path, dataRoot } = setUp();
+  await writeChats(folder);
+  appendFileSync(path, ending);
+  const { lines } = await cliHere(`train --data beds.csv ${column} ${flags} --out one`.split(' '), folder, dataRoot);
+  expect(lines.at(-1)).toMatch(new RegExp(`data-invalid.*${reason}.*add --confirm-reading`));
+});
+
+it('an addition that is cut short stops until the reading is confirmed, which the audit log records', async () => {
+  const { path, dataRoot, context } = setUp();
+  const data = await openStewardData(dataRoot);
+  await importFile(data, path, {
+    ...answers,
+    identifiers: { ...maskAll, confirmedReading: true },
+  });
+  data.close();
+  appendFileSync(path, '\n40 41 7,40,Bed 40 is calm,yes\n41 42 7,41');
+  expect(await runProgram(['dataset', 'add', 'beds', path], context)).toBe(2);
+  expect(context.stderr.text).toMatch(/middle of a row.*add --confirm-reading/s);
+  expect(await runProgram(['dataset', 'add', 'beds', path, '--confirm-reading'], context)).toBe(0);
+  expect(context.stdout.text).toContain('Stored as version 2');
+  expect(JSON.stringify(await readEntries(dataFolders(dataRoot).ledger, { limit: 100 }))).toContain('confirmReading');
 });
 
 it('evaluate stops too, and predict warns', async () => {

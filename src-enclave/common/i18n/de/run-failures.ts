@@ -157,6 +157,8 @@ export const runFailures = {
     'Dieses Modell lässt sich nicht behalten, weil {{title}} ein Privacy-Budget hat und der Testlauf keine Differential Privacy verwendet hat. Trainieren Sie ein neues Modell mit Differential Privacy.',
   modelForOffice:
     'Nach den Bedingungen der Studie darf nur die Studienleitung dieses Modell entnehmen. Sie können damit hier vorhersagen und evaluieren, es aber nicht exportieren oder weitertrainieren. Bitten Sie die Studienleitung um eine Kopie.',
+  otherSplit:
+    'Der Adapter wurde mit dieser Datei trainiert, und diese Optionen würden ihn an seinen eigenen Trainingszeilen testen. Verwenden Sie die Spalten und die Aufteilung des Laufs.',
   modelUnusable: '$t(verdict.unusable) Prüfen Sie die Spalten und Labels, und trainieren Sie erneut mit mehr Zeilen.',
   testRunStays:
     '{{origin}} einem Testlauf und muss auf diesem Computer bleiben. Um ein Modell weiterzugeben, trainieren Sie es mit einem registrierten Datensatz, der für eine Studie freigegeben ist.',

@@ -157,6 +157,10 @@ export const runFailures = {
     'This model cannot be kept, because {{title}} has a privacy budget and the test run did not use differential privacy. Train a new model with differential privacy.',
   modelForOffice:
     'The study’s terms let only the study office take this model. You can predict and evaluate with it here, but you cannot export it or train from it. Ask the study office for a copy.',
+  otherSplit:
+    'The adapter was trained on this file, and these options would test it on its own training rows. Use the run’s columns and split.',
+  otherSplit_terminal:
+    'The adapter was trained on this file, and these options would test it on its own training rows. Use the run’s columns and any split file that it had, and omit --seed, --person, --max-rows and a --split ratio. To score all rows anyway, add --part all.',
   modelUnusable: '$t(verdict.unusable) Check the columns and labels, and train again with more rows.',
   modelUnusable_terminal:
     '$t(verdict.unusable) Check the columns and labels, and train again with more rows. --allow-unusable overrides this, which the audit log records.',

@@ -7,7 +7,10 @@ import type { DataNote } from '../../i18n/note-messages.ts';
 import { fileQuestionSchema } from './file-questions.ts';
 import { dataNoteSchema } from './notes.ts';
 
-export const isDoubt = ({ args }: DataNote): boolean => args['evidence'] === 'strong';
+/** These notes are always doubts. The missing part of an export may hold refusals, and a text that is its label scores perfectly. */
+const doubtCodes = new Set(['cut-short', 'more-pages', 'retraction-without-id', 'text-is-answer']);
+
+export const isDoubt = ({ code, args }: DataNote): boolean => args['evidence'] === 'strong' || doubtCodes.has(code);
 
 type ImportState = {
   readonly answers: { readonly identifiers?: { readonly confirmedReading?: boolean | string | undefined } | undefined };
