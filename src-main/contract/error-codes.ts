@@ -73,6 +73,7 @@ export const publicCodes = {
   'record-invalid': 'CL-REC-103',
   'people-withdrawn': 'CL-REC-104',
   'versions-too-close': 'CL-REC-105',
+  'model-withdrawn': 'CL-REC-106',
   'attestation-refused': 'CL-ATT-101',
   'policy-refused': 'CL-ATT-102',
   'attestation-required': 'CL-ATT-104',

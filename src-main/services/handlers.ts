@@ -196,11 +196,11 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       start: startRun,
       startSample: () => startRun(sampleSimulation),
       remove: (input) => recorded('run-removed', input.id, enclave.runs.remove(input)),
-      exportAdapter: ({ id, as }) =>
+      exportAdapter: ({ id, ...choice }) =>
         recorded(
           'adapter-exported',
           id,
-          inSaveFolder((folder) => enclave.runs.exportAdapter({ id, folder, as })),
+          inSaveFolder((folder) => enclave.runs.exportAdapter({ id, folder, ...choice })),
         ),
       exportReport: ({ id, format, language }) =>
         recorded(
@@ -305,11 +305,11 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       ask: ({ id, ...asks }) => studies.ask(id, asks, (answer) => emit('studies.answering', { id, answer })),
       compare: ({ id }) => studies.compare(id),
       stopAsking: ({ id }) => studies.stopFollowUp(id),
-      exportAdapter: ({ id, as }) =>
+      exportAdapter: ({ id, ...choice }) =>
         recorded(
           'adapter-exported',
           id,
-          inSaveFolder((folder) => enclave.studies.exportAdapter({ id, folder, as })),
+          inSaveFolder((folder) => enclave.studies.exportAdapter({ id, folder, ...choice })),
         ),
       exportPage: ({ format, ...asked }) =>
         recorded(

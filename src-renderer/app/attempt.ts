@@ -15,15 +15,19 @@ export async function attempt<T>(call: Promise<T>): Promise<T | undefined> {
   try {
     return await call;
   } catch (error) {
-    const { title, todo, code } = describeFailure(i18next.t, failureOf(error));
-    toasts.show({
-      message: `${title} ${todo}`,
-      tone: 'caution',
-      action: {
-        label: i18next.t('components.error.aboutCode', { code }),
-        onPress: () => go({ kind: 'help', topic: 'errors', code }),
-      },
-    });
+    showFailure(error);
     return undefined;
   }
+}
+
+export function showFailure(error: unknown): void {
+  const { title, todo, code } = describeFailure(i18next.t, failureOf(error));
+  toasts.show({
+    message: `${title} ${todo}`,
+    tone: 'caution',
+    action: {
+      label: i18next.t('components.error.aboutCode', { code }),
+      onPress: () => go({ kind: 'help', topic: 'errors', code }),
+    },
+  });
 }

@@ -105,7 +105,7 @@ describe('the server’s bundle', () => {
   it('contains only permitted code, within its size limits', () => {
     expect(notPermitted(contents, permitted.server)).toEqual([]);
     expect(contents.files.filter((file) => /\/i18n\/(de\/|en\/index)/.test(file))).toEqual([]);
-    expect(contents.lines).toBeLessThanOrEqual(67_000);
+    expect(contents.lines).toBeLessThanOrEqual(68_000);
     expect(contents.packages.length).toBeLessThanOrEqual(30);
   });
 

@@ -46,6 +46,7 @@ export const failureCodes = [
   'model-missing',
   'model-pickled',
   'model-unsupported',
+  'model-withdrawn',
   'no-permission',
   'not-approved',
   'not-confined',

@@ -2,7 +2,6 @@
 // listed in combinations/table.ts. This file adds the options that only refine another one.
 
 import type { z } from 'zod';
-import { Failure } from '../base/failure.ts';
 import { splitNames } from '../schemas/study/name-lists.ts';
 import { aggregationProblem } from '../wire/aggregation-rule.ts';
 import { acceleratorProblem } from './accelerator-options.ts';
@@ -35,6 +34,10 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
   const isOfForm = choices.task !== null && hasFields(choices.task);
   return [
     ['schema', choices.schema !== null && !isOfForm && `needs --task fields${isStudy ? '' : ' and --data'}`],
+    [
+      'keepIdentifiers',
+      isStudy && choices.keepIdentifiers && choices.maskIdentifiers && 'cannot be combined with --mask-identifiers',
+    ],
     ['dora', choices.dora && adapter !== 'lora' && 'needs --adapter lora'],
     ['biases', choices.biases && adapter !== 'lora' && 'needs --adapter lora'],
     ['cut', isSplit(choices) && cut === 0 && 'must be at least 1 with --method split'],
@@ -104,7 +107,7 @@ export function choicesOfCommand(choices: Choices, task: Task, given: readonly s
 export function expectCombinable(choices: Combined): void {
   const { command, hospitals, aggregate, adapter, task } = choices;
   if (aggregate?.secure && choices.secureAggregation === false)
-    throw new Failure('option-invalid', '--no-secure-aggregation contradicts --aggregate secure.');
+    throw failureFor('option-invalid', 'secureContradicted');
   expectCombination(choices);
   // The parameters of a study's rule are validated with its terms, where `--minimum` sets the number of contributions.
   if (command !== 'simulate' || !hospitals || !aggregate || !adapter || !task) return;

@@ -206,6 +206,12 @@ export const trainingOptions = {
   thinking: toggle('train the model to write its reasoning before each response (docs/guides/generative-models.md)', {
     recorded: 'if-chosen',
   }),
+  decoding: choice(
+    '<how>',
+    ['auto', 'plain', 'summary'],
+    'how the model chooses tokens: plain, summary to favour the input’s words and penalise repeated ones, or auto to do so where a response restates a long input',
+    { default: 'auto', recorded: 'if-chosen' },
+  ),
   seed: whole(0, 4_294_967_295, 'random seed', { default: 1, recorded: 'always' }),
   threads: whole(1, 256, 'number of CPU threads', { otherwise: 'by cores, memory and model' }),
 };

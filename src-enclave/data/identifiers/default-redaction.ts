@@ -1,9 +1,9 @@
 // Redacts a single text. By default every identifier that is found is redacted, with dates and ages generalised. A text for inference is
 // redacted in the same way as the model's training data.
 
-import type { Masking } from '../../common/schemas/datasets/masking.ts';
+import { defaultMaskPolicy, type Masking } from '../../common/schemas/datasets/masking.ts';
 import { findIdentifiers } from './find-identifiers.ts';
-import { defaultMaskPolicy, maskWithEdits, type Masked } from './redact-text.ts';
+import { maskWithEdits, type Masked } from './redact-text.ts';
 import type { OwnIdentifier } from '../readers/own-identifiers.ts';
 
 export { findIdentifiers };

@@ -7,12 +7,6 @@ import { identifierClasses, type Finding, type IdentifierClass } from './identif
 
 type MaskPolicy = Readonly<Record<string, MaskAction>>;
 
-/**
- * The default policy, which follows HIPAA Safe Harbor: detected dates and ages are generalised. Every class that a policy does not list is
- * redacted.
- */
-export const defaultMaskPolicy: MaskPolicy = { date: 'generalise', age: 'generalise' };
-
 type DecidedFinding = Finding & { readonly action?: MaskAction };
 
 const wordOf = (name: IdentifierClass): string =>

@@ -1,6 +1,7 @@
 // Adds the word labels of a language model to the findings of the rules. Names and places from a published model are dropped if the word
 // lists know them as a disease, a drug or an ordinary word, because such models often mistake eponyms for people.
 
+import { classOfLabel } from '../../common/schemas/datasets/identifier-labels.ts';
 import { withinTurns } from '../rows/conversation.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 import { inList, isEponymBit, isTermBit } from './tagger/lexicon.ts';
@@ -35,33 +36,8 @@ const classes: readonly (readonly [RegExp, IdentifierClass])[] = [
   [/(?:^|-)(?:ID|IDNUM|MEDICALRECORD)$/u, 'other-code'],
 ];
 
-/** Maps the label names that hospitals use for their own models, in English, German, Spanish (MEDDOCAN) and French. */
-const taughtClasses: typeof classes = [
-  [/MAIL|CORREO|COURRIEL/u, 'email'],
-  [/PHON|TELEF/u, 'phone'],
-  [/(?:^| )(?:ID|IDNUM|IDENTIFIER|MRN|NUMBER|NUMMER|NUMERO|PHI|PII)(?: |$)/u, 'other-code'],
-  [
-    /(?:^| )(?:LOC|LOCATION|GPE|PLACE|HOSPITAL|CITY|STREET|ADDRESS|ZIP|ORT|ADRESSE|CALLE|TERRITORIO|LIEU)(?: |$)/u,
-    'place',
-  ],
-  [
-    /(?:^| )(?:PER|PERSON|PATIENT|STAFF|DOCTOR|ARZT|(?:SUR|FIRST|LAST|VOR|NACH)?NAME|NOMBRE|(?:PRE)?NOM)(?: |$)/u,
-    'name',
-  ],
-  [/(?:^| )(?:DATE|DOB|FECHAS?)(?: |$)|DATUM/u, 'date'],
-];
-
-function classOf(label: string, isTaught: boolean): IdentifierClass | undefined {
-  const name = isTaught ? label.replaceAll(/[_-]/gu, ' ') : label;
-  return (isTaught ? taughtClasses : classes).find(([pattern]) => pattern.test(name.toUpperCase()))?.[1];
-}
-
-/** True if the label of a hospital's own model corresponds to an identifier class. */
-export const namesIdentifiers = (label: string): boolean => classOf(label, true) !== undefined;
-
-/** True if most labels of an entity model name identifiers. */
-export const areIdentifierLabels = (labels: readonly string[]): boolean =>
-  2 * labels.filter(namesIdentifiers).length > labels.length;
+const classOf = (label: string, isTaught: boolean): IdentifierClass | undefined =>
+  isTaught ? classOfLabel(label) : classes.find(([pattern]) => pattern.test(label.toUpperCase()))?.[1];
 
 export function withLabels(text: string, found: readonly Finding[], labels: WordLabels): readonly Finding[] {
   const more: Finding[] = [];

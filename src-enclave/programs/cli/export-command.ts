@@ -48,6 +48,6 @@ export async function runExport(adapter: string | null, asked: Invocation): Prom
   print({ out, ...result }, [
     ...alignColumns(files.map(({ name, sizeBytes }) => [name, formatBytes(sizeBytes)])),
     ...warnings.map((warning) => `warning: ${warning}`),
-    `Saved to ${out}. See ${files.at(-1)?.name} for how to load the model.`,
+    `Saved to ${out}. See ${files.at(-1)?.name} for how to load the model, and what it can reveal.`,
   ]);
 }

@@ -1,7 +1,7 @@
 // Defines the flags and help examples of `cloister export`.
 
 import type { Examples } from './command-help.ts';
-import { type FlagGroup, jsonFlag, passphraseFlag } from './flags.ts';
+import { allowWithdrawnFlag, type FlagGroup, jsonFlag, passphraseFlag } from './flags.ts';
 
 export const exportFlags: readonly FlagGroup[] = [
   [
@@ -25,7 +25,11 @@ export const exportFlags: readonly FlagGroup[] = [
   [
     'Withdrawal check:',
     passphraseFlag,
-    ['--unchecked', 'if the stored data is locked, export a word list without comparing it with earlier ones'],
+    allowWithdrawnFlag,
+    [
+      '--unchecked',
+      'if the stored data is locked, skip the checks for withdrawals and earlier word lists; the audit log records this',
+    ],
   ],
   ['Output:', ['--out <path>', 'new folder or .gguf file to write'], jsonFlag],
 ];

@@ -8,6 +8,10 @@ import { adapterOptions, computeOptions, trainingOptions } from '../../common/op
 export type Flag = readonly [flags: string, description: string, otherwise?: string];
 export type FlagGroup = readonly [heading: string, ...flags: readonly Flag[]];
 
+export const allowWithdrawnFlag: Flag = [
+  '--allow-withdrawn',
+  'pass a model on although it learned from data that has since been withdrawn; the audit log records this',
+];
 export const passphraseFlag: Flag = [
   '--passphrase-file <file>',
   'file whose first line is the stored data’s passphrase, if no keystore is used',
@@ -56,6 +60,7 @@ export const trainFlags = groupsOf(commandOptions.train);
 export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, newOfficeKeyGroup, [
   'Withdrawal check:',
   passphraseFlag,
+  allowWithdrawnFlag,
 ]);
 export const evaluateFlags = groupsOf(commandOptions.evaluate);
 export const generateFlags = groupsOf(commandOptions.generate).toSpliced(-1, 0, sealedModelGroup);

@@ -14,6 +14,7 @@ export function localRecords(asked: Invocation, store?: () => Promise<HospitalDa
   return {
     log,
     allowsUnchecked: asked.given['unchecked'] === true,
+    allowsWithdrawn: asked.given['allowWithdrawn'] === true,
     allowsUnusable: asked.given['allowUnusable'] === true,
     async reconcile(run) {
       // A passphrase is asked for only if the log does not even know the run, and so may be a new log.

@@ -37,6 +37,7 @@ export function reportError(
 const refusals: ReadonlySet<Failure['code']> = new Set([
   'not-permitted',
   'people-withdrawn',
+  'model-withdrawn',
   'versions-too-close',
   'not-confined',
   'attestation-required',

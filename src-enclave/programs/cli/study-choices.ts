@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { nameFailure } from '../../common/i18n/name-failure.ts';
 import { slugOf } from '../../common/schemas/datasets/record-ids.ts';
@@ -24,14 +23,9 @@ import { studySchema, type TrainOptions } from '../../common/options/run-options
 import { flowerFlag } from './flower-flags.ts';
 import { requiredText, optionalText } from './read-flags.ts';
 import { choicesOfCommand, expectCombinable } from '../../common/options/conflicts.ts';
-import { reasonText, refusalsOf } from '../../common/options/combinations/refusals.ts';
+import { refusalsOf } from '../../common/options/combinations/refusals.ts';
 import type { Choices } from '../../common/options/combinations/settings.ts';
-import {
-  decliningFlags,
-  defaultResults,
-  federationDefaults,
-  studyDefaults,
-} from '../../common/options/study-defaults.ts';
+import { defaultResults, federationDefaults, studyDefaults } from '../../common/options/study-defaults.ts';
 import {
   asksForUnattested,
   expectEpsilonCombinable,
@@ -51,6 +45,7 @@ import { identifierOf, nameProblem, namesInTerms } from '../../common/schemas/st
 import { readForm, type FormChoice } from '../../data/forms/read-form.ts';
 import { isLinearExtractor } from '../../common/schemas/tasks/fields/options.ts';
 import { hasTwoClasses, hasFields } from '../../common/schemas/tasks/index.ts';
+import { redactsByDefault } from '../../common/schemas/study/model-inputs.ts';
 import { defaultMinimum } from '../../common/schemas/study/study-options.ts';
 import { builtInLicence, isBuiltInModel } from '../../common/options/built-in-models.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
@@ -85,10 +80,7 @@ function expectSecurePossible(choices: Choices, minimum: number | null): void {
   const [first] = refusalsOf(choices);
   const reason = first?.reason ?? (minimum !== null && minimum < minHospitalsInSum ? 'secureNeedsThree' : null);
   if (reason !== 'secureNeedsThree' && reason !== 'flowerAggregates') return;
-  throw new Failure(
-    'option-invalid',
-    `A real study uses secure aggregation. ${reasonText(reason)} To let the server see each hospital’s update, pass ${decliningFlags.secureAggregation}.`,
-  );
+  throw failureFor('option-invalid', 'secureImpossible', { reason: { code: `combinations.${reason}` } });
 }
 
 /**
@@ -223,11 +215,7 @@ export async function planStudy(
   // Of the settings that were copied, only a declined default counts as the user's own choice.
   const stated = [...Object.keys(flags), ...(given['secureAggregation'] === false ? ['secureAggregation'] : [])];
   const { chosen, gaveWay } = withDefaults(parsed, stated, hasDefaultEpsilon);
-  if (!chosen.simulated && given['task'] === undefined)
-    throw new Failure(
-      'option-invalid',
-      'A real study needs --task and its --labels, or --like to copy both from a run.',
-    );
+  if (!chosen.simulated && given['task'] === undefined) throw failureFor('option-invalid', 'studyNeedsTask');
   const { title, office, purpose, cut, deadline, channel, model, line } = chosen;
   const federation = federationOf(chosen);
   const asked = trainingOf(given, chosen, context);
@@ -258,6 +246,11 @@ export async function planStudy(
     ...(chosen.shielded && { shielded: true as const }),
     ...(chosen.modelFor === 'office' && { modelForOffice: true as const }),
     ...(keepsModelOnServer(chosen) && { queriesPerDay: chosen.queryLimit ?? defaultQueriesPerDay }),
+    ...(chosen.validate === null && {
+      redactsInputs:
+        chosen.maskIdentifiers ||
+        (!chosen.keepIdentifiers && redactsByDefault({ task: chosen.task, labels: [...labels] })),
+    }),
     ...expectedOf(chosen),
     minimumHospitals: minimumOf(chosen, federation.aggregation, hospitals.length),
     channel,

@@ -72,7 +72,13 @@ function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'fl
 /** @throws Failure. */
 export async function makeStudy(path: string, asked: Invocation): Promise<void> {
   const { isJson, context, print } = asked;
-  const { passphraseFile: _stored, officePassphraseFile: _own, plainOfficeKey: _plain, ...given } = asked.given;
+  const {
+    passphraseFile: _stored,
+    officePassphraseFile: _own,
+    plainOfficeKey: _plain,
+    allowWithdrawn: _allowed,
+    ...given
+  } = asked.given;
   const { choices, proposal, like, aboutForm, whyInRounds, line: megabitsPerSecond } = await planStudy(given, context);
   const place = placeFlags(given, choices);
   const aboutAdapter: string[] = [];

@@ -79,7 +79,8 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       tamper: parts.tamper,
       rename: async ({ id, name }) => await runs.rename(id, name),
       remove: async ({ id }) => await runs.remove(id),
-      exportAdapter: async ({ id, folder, as }) => await exports.adapter(id, folder, as),
+      exportAdapter: async ({ id, folder, as, allowsWithdrawn }) =>
+        await exports.adapter(id, folder, as, allowsWithdrawn),
       report: async ({ id, language }) => ({ html: await exports.report(id, language) }),
       page: async ({ id, ...asked }) => ({
         html: pageOfRun(await runs.record(id), await hospital.certificates(), asked, Date.now()),

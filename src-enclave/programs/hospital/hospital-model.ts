@@ -48,7 +48,9 @@ import { forQuestion } from '../../ml/model/asked-model.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
 import { itemNotes } from '../../ml/tasks/spans/item-notes.ts';
 import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
-import { decodingFor } from '../../ml/training/generation/summary-decoding.ts';
+import { trainedDecoding } from '../../common/options/decoding.ts';
+import { maskingOfStudy } from '../../common/schemas/study/model-inputs.ts';
+import { otherRedactionNotes } from './other-redaction.ts';
 
 export type HospitalModel = {
   /** Returns the name of the engine in use, which is empty while none is open. */
@@ -73,6 +75,7 @@ export type HospitalModel = {
   readonly rowsKey?: GrantedDataset['rowsKey'];
   /** This hospital's contribution to the feasibility count. */
   readonly rowCounts: Uint32Array;
+  /** How this hospital's copy of the model redacts new texts: as the terms say, or else as its own texts were redacted. */
   readonly masking: TaskDataset['masking'];
   /** Notes from reading the rows, as sentences. They contain counts, never values from the data. */
   readonly notes: readonly string[];
@@ -308,10 +311,7 @@ async function rowsFor(
       ? (await encode({ validation: validationShare(examples.validation, place, hospitals.length) })).validation.texts
       : validation,
     toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),
-    decoding: decodingFor(job.validates ? encoded.test.texts : train, checkpoint.tokenizer(), {
-      isPrivate: Boolean(privacy ?? job.privacy),
-      fillsForm: Boolean(recipe.form),
-    }),
+    decoding: trainedDecoding(recipe),
     jsonFields: counts?.jsonFields ?? [],
     validation,
     test: encoded.test.texts,
@@ -321,7 +321,7 @@ async function rowsFor(
     rowCounts: rowCounts(examples, asked.length),
     inputsSha256,
     rowsKey: dataset.rowsKey,
-    masking: dataset.masking,
+    masking: terms.redactsInputs === undefined ? dataset.masking : maskingOfStudy(terms),
     notes: [
       ...describeLabelCounts(suppressed(summariseLabels(dataset.labels, all))),
       ...[
@@ -337,6 +337,7 @@ async function rowsFor(
         : [
             `${truncatedTextsMessage(truncated, train.length, recipe.maxTokens)} This limit is set by the study’s terms.`,
           ]),
+      ...((job.data.data ?? job.data.dataset) === null ? [] : otherRedactionNotes(terms, dataset.masking)),
       ...(hours === null ? [] : [hours]),
       ...(recipe.from !== undefined && privacy !== undefined ? [earlierAdapterPrivacyWarning] : []),
       ...(kept?.change == null ? [] : [kept.change]),

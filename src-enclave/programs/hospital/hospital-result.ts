@@ -21,7 +21,7 @@ import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
 import { asTrained, type Decision } from '../../common/schemas/results/decision.ts';
 import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { Contender } from '../../common/schemas/study/counts.ts';
-import { savePublishedModel } from '../../workflows/runs/folder/run-adapter.ts';
+import { factsOfTerms, savePublishedModel } from '../../workflows/runs/folder/run-adapter.ts';
 import { withParents, type Lineage, withFineTuning } from '../../common/schemas/results/provenance.ts';
 import { isByPerson } from '../../workflows/runs/plan/plan-dp-sgd.ts';
 import { trainingOfStudy } from '../../workflows/runs/provenance/trainings.ts';
@@ -162,13 +162,12 @@ export class HospitalResult {
 
   async #save(published: PublishedModel): Promise<void> {
     const { invitation, job, model: own } = this.#opened;
-    const { definition, labels, masking, train, decoding } = own;
-    const { recipe, model, isSimulated } = invitation.terms;
+    const { definition, labels, masking, train } = own;
     const { splitsByHash } = job.data;
     const lineage = await this.#lineage(published);
-    const facts = { ...recipe, lineage, labels, modelSha256: model.sha256, isSimulated, splitsByHash, masking };
-    const trained = { definition, session: own.session(), baseModel: model.name };
-    await savePublishedModel(this.folder, trained, { ...facts, decoding }, published);
+    const facts = { ...factsOfTerms(invitation.terms), lineage, labels, splitsByHash, masking };
+    const trained = { definition, session: own.session(), baseModel: invitation.terms.model.name };
+    await savePublishedModel(this.folder, trained, facts, published);
     // The first profile stays, because its difference from a later one would show the tokens of a patient who has withdrawn.
     if (this.#isPrivate || !existsSync(join(this.folder, profileFileName)))
       await writeProfile(this.folder, profileOf(train, this.#isPrivate));

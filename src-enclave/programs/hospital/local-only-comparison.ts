@@ -120,14 +120,20 @@ export async function evaluateSavedAdapter(
   decided: (saved: Decision | null) => Decision | null,
 ): Promise<Judgement> {
   const { storeRoot, weights, engine, arithmetic = 'float32', inferenceArithmetic } = job;
-  const { checkpoint, definition, parameters, decision } = await openAdapter({ adapter, model, weights, storeRoot });
+  const { checkpoint, definition, parameters, decision, sidecar } = await openAdapter({
+    adapter,
+    model,
+    weights,
+    storeRoot,
+  });
   try {
     const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic, inferenceArithmetic });
     const executor = createExecutor(computing, weightSource(checkpoint.weights), engineThreads(job, checkpoint.config));
     try {
       const session = new ModelSession(definition, executor);
       const values = flatParameters(definition.layout, parameters);
-      const written = await answersOf({ ...test, session: () => session }, values, null, signal);
+      const decoding = sidecar?.decoding ?? 'plain';
+      const written = await answersOf({ ...test, decoding, session: () => session }, values, null, signal);
       const judged = await judgeModel(
         session,
         test.test,

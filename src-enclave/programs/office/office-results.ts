@@ -13,7 +13,7 @@ import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { OfficeJob } from '../../common/schemas/study/hospital-job.ts';
 import { officeViewSchema, reportFiles, type OfficeRound, type OfficeView } from '../../common/schemas/study/office.ts';
 import type { OfficeFolder } from '../../federation/server/office-folder.ts';
-import { savePublishedModel } from '../../workflows/runs/folder/run-adapter.ts';
+import { factsOfTerms, savePublishedModel } from '../../workflows/runs/folder/run-adapter.ts';
 import { unpackModel, fineTuningIn, keptRoundIn } from '../../ml/training/linear/published-model.ts';
 import { openStudyModel, type StudyModel } from '../hospital/hospital-model.ts';
 import { officeLineage } from '../../workflows/runs/provenance/office-lineage.ts';
@@ -86,13 +86,12 @@ export class OfficeResults {
     const whole = await deltas.download(adapter, adapterOf);
     const model = (this.#model ??= await openStudyModel(terms, { ...this.#place, weights: 'stored' }));
     const { definition } = model;
-    const { isSimulated } = terms;
     const lineage = withFineTuning(
       await officeLineage(this.#study.path, terms),
       fineTuningIn(terms, adapter),
       keptRoundIn(adapter),
     );
-    const facts = { ...terms.recipe, lineage, modelSha256: terms.model.sha256, isSimulated };
+    const facts = { ...factsOfTerms(terms), lineage };
     const part = `${folder}.part`;
     try {
       await rm(part, { recursive: true, force: true });

@@ -111,7 +111,8 @@ export type PaperFacts = {
   readonly task: Task;
   readonly labels: readonly string[];
   readonly baseModel: { readonly name: string; readonly sha256: string };
-  readonly reading: Reading;
+  /** `decoding` is set if a study's terms state it. */
+  readonly reading: Reading & { readonly decoding?: Decoding | undefined };
   /** Null if nothing was trained. */
   readonly training: Training | null;
   /** How the connections to the server were protected. Null if there were none, or if that was not recorded. */
@@ -135,13 +136,14 @@ export const hasGenerativeModel = ({ task, reading }: PaperFacts): boolean =>
 export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean =>
   evaluations.some(({ model }) => reading.extractor !== undefined || model.rougeL !== undefined);
 
-/** Counts over hospitals do not say how each of them decoded. Those without trivial responses are from release 0.4.0 or earlier. */
-export function decodingOf({ evaluations }: PaperFacts): Decoding | 'byHospital' {
+/** In release 0.5.0 each hospital chose its decoding. Counts without trivial responses are from earlier releases, which decoded plainly. */
+export function decodingOf({ evaluations, reading }: PaperFacts): Decoding | 'byHospital' {
+  if (reading.decoding !== undefined) return reading.decoding;
   const isCounted = evaluations.some(
     ({ kind, model }) => (kind === 'results' || kind === 'validation') && model.trivialResponses !== undefined,
   );
   if (isCounted) return 'byHospital';
-  return evaluations.some(({ model }) => model.decoding === 'summary') ? 'summary' : 'plain';
+  return evaluations.find(({ model }) => model.decoding !== undefined)?.model.decoding ?? 'plain';
 }
 
 /** Returns the results of the linear stage and of the baseline in the form of a model's, as far as they were recorded. */

@@ -10,7 +10,6 @@ import type { LocalRecords } from '../runs/release/withdrawals.ts';
 import { fileOf } from './export-parts.ts';
 import { writeFiles, type WrittenFile } from './write-files.ts';
 import { entityScripts, entityUsage } from './scripts.ts';
-import { sparseFile } from '../../ml/model/adapters/sparse-files.ts';
 
 type AdapterExport = Pick<ReleaseRequest, 'object' | 'fallback'> & {
   /** The folder that directly contains the adapter's files. */
@@ -24,8 +23,7 @@ export async function exportAdapter({ out, card, ...request }: AdapterExport, re
   await releaseModel({ ...request, format: 'peft' }, records, async (release) => {
     const facts = expectDefined(release.adapter ?? undefined, 'adapter');
     const stored = filesToPassOn(request.adapter, facts);
-    // PEFT ignores the deltas of SPF, so no script could reproduce such a model.
-    const hasScripts = facts.sidecar?.tagger !== undefined && !stored.has(sparseFile);
+    const hasScripts = facts.sidecar?.tagger !== undefined;
     const sections = [...card.sections, { title: 'Usage', lines: hasScripts ? entityUsage('peft') : [] }];
     const files = [
       ...(hasScripts ? entityScripts() : []),

@@ -103,7 +103,7 @@ export async function exportModel(
       ...controls,
       beforeShown: async ([weights]) => await release.log(expectDefined(weights, 'weights')),
     });
-    return { format, precision, files, warnings: [...cautions, ...release.warnings] };
+    return { format, precision, files, warnings: [...release.warnings, ...made.cautions] };
   };
   try {
     const object =
@@ -138,11 +138,12 @@ function expectMergeable(
     throw cannotHold(format, `a trained ${adapterConfig.kind}`, fitsOnnx ? 'onnx' : null);
 }
 
+/** These are true of most exports, so only the card has them. */
 function commonCautions({ sidecar }: Trained, precision: Precision): readonly string[] {
   return [
-    ...(sidecar?.decoding === 'summary'
+    ...(sidecar?.decoding
       ? [
-          'Cloister decodes this model with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ, and long ones may repeat themselves.',
+          'Cloister decodes this model’s summaries with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ, and long ones may repeat themselves.',
         ]
       : []),
     ...(sidecar?.masking

@@ -211,9 +211,8 @@ export function encoderOnnx({ trained }: ExportJob): Exported {
       isTokenHead(head)
         ? 'The model returns `logits` and `probabilities` for each token’s tag, in the order O, then B and I of each label.'
         : 'The model returns `logits` and, for a text that fits in one window, calibrated `probabilities`.',
+      `Without \`classify.py\`, reproduce its steps: ${stepsOutsideNetwork(trained).join('; ')}.`,
     ],
-    cautions: [
-      `model.onnx processes one window at a time. Use classify.py, or reproduce its steps: ${stepsOutsideNetwork(trained).join('; ')}.`,
-    ],
+    cautions: [],
   };
 }

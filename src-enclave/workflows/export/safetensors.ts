@@ -6,6 +6,7 @@ import { publishedPooling } from '../../ml/model/adapters/stored-head.ts';
 import { wordFileName, wordTensors } from '../../ml/model/adapters/word-file.ts';
 import { isEncoder, type ModelConfig } from '../../ml/model/config.ts';
 import { gemma3TextFields } from '../../ml/model/families/gemma3.ts';
+import { needsEntityScript } from '../../ml/model/heads/window-head.ts';
 import { isTokenHead } from '../../ml/model/model-definition.ts';
 import { isStoredTransposed, transposeMatrix } from '../../ml/model/weights/renamed-store.ts';
 import { askedFields } from './asked-files.ts';
@@ -158,11 +159,11 @@ function classifier(trained: Trained): Kind {
   if (!head.readsNeighbours) return standard;
   return {
     ...standard,
+    fields: { ...standard.fields, problem_type: needsEntityScript },
     files: [...standard.files, ...entityScripts()],
     loading: entityUsage('safetensors'),
     cautions: [
-      '`pipeline` and `AutoModelForTokenClassification` load this folder too, but use its standard token classifier, which is much less accurate.',
-      `Only \`entities.py\` applies the window head (\`classifier.window\`) and these steps: ${outside.join('; ')}.`,
+      `By itself, transformers refuses this folder. Only \`entities.py\` applies the window head (\`classifier.window\`) and these steps: ${outside.join('; ')}.`,
     ],
   };
 }

@@ -67,7 +67,7 @@ import { engineThreads } from '../../ml/engine/engine-threads.ts';
 import { itemNotes } from '../../ml/tasks/spans/item-notes.ts';
 import { withModelTargets } from '../../ml/recipe/model-targets.ts';
 import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
-import { decodingFor } from '../../ml/training/generation/summary-decoding.ts';
+import { trainedDecoding } from '../../common/options/decoding.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -392,6 +392,7 @@ async function prepareWith(
           }
         : null,
   };
+  const decoding = trainedDecoding(recipe);
   const texts = { train: train.texts, validation: validation.texts, test: test.texts };
   const fingerprint = await inputsSha256(texts, parts, controls.signal);
   // Without a linear stage, `train` computes hidden states only for its training rows and keeps them on disk, as the server does in split
@@ -417,7 +418,7 @@ async function prepareWith(
     hospitalRows: parts && new Map(sites.map(({ id, rows }) => [id, rows])),
     initial,
     toAnswer,
-    decoding: decodingFor(texts.train, tokenizer, { isPrivate: Boolean(privacy), fillsForm: Boolean(reading.form) }),
+    decoding,
     tokenizer,
     frozen: recipe.headFirst === null ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,

@@ -38,6 +38,7 @@ import { maxLabels } from '../../common/schemas/tasks/max-labels.ts';
 import { expectSendable, initialAdapterOf, sentWhole } from '../runs/plan/sent-adapter.ts';
 import { withTaskCounts } from '../../common/schemas/study/count-terms.ts';
 import { expectRoomForText, forQuestion } from '../../ml/model/asked-model.ts';
+import { canChooseDecoding, trainedDecoding } from '../../common/options/decoding.ts';
 import { withModelTargets } from '../../ml/recipe/model-targets.ts';
 
 export type StudyChoices = Omit<
@@ -114,6 +115,7 @@ export async function createStudy(
     const { steps, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
     const given = await givenTerms(others.counts, agreed.recipe, choices);
     const validated = others.counts?.given?.name;
+    const decoding = trainedDecoding(recipe);
     expectSendable(definition, recipe);
     if (recipe.privacy !== undefined) expectDpCompatible(definition);
     if (from === undefined)
@@ -132,6 +134,8 @@ export async function createStudy(
       recipe: {
         ...(given ?? agreed).recipe,
         ...(from && { from }),
+        // The terms state even the default, so that they alone determine how the model responds.
+        ...(given === null && canChooseDecoding(recipe) && { decoding }),
       },
       ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
       ...(others.channel === 'pad' && { waitsForPads: true }),

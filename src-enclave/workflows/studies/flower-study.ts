@@ -7,7 +7,7 @@ import { termsHash } from '../../security/channel/invitation.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { decodeTerms, studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
+import { factsOfTerms, saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
 import { officeLineage } from '../runs/provenance/office-lineage.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
 
@@ -21,13 +21,13 @@ export async function writeFlowerStudy(
   initial: Float32Array,
 ): Promise<void> {
   const folder = join(study, 'flower');
-  const { recipe, model, isSimulated, rounds, hospitals, minimumHospitals, title } = terms;
+  const { recipe, model, rounds, hospitals, minimumHospitals, title } = terms;
   // The Flower app copies this folder's cloister.json, and with it the provenance record, to the result of each round.
-  const facts = { ...recipe, modelSha256: model.sha256, lineage: await officeLineage(study, terms) };
+  const facts = { ...factsOfTerms(terms), lineage: await officeLineage(study, terms) };
   // Flower sends every tensor of the file to the hospitals as a parameter to train.
   const saved = { definition, baseModel: model.name, omitsPlaceholder: true };
   await withPlainSession(checkpoint, definition, (session) =>
-    saveTrainedAdapter(folder, { ...saved, session }, { ...facts, isSimulated }, initial),
+    saveTrainedAdapter(folder, { ...saved, session }, facts, initial),
   );
   const told = { schema: 1, terms: termsHash(terms), title, rounds, hospitals: hospitals.length, minimumHospitals };
   const write = (name: string, content: object): Promise<void> =>

@@ -3,6 +3,7 @@
 
 import { basename, resolve } from 'node:path';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { canChooseDecoding } from '../../common/options/decoding.ts';
 import { plainReading, readingOf, type Reading } from '../../common/options/reading.ts';
 import type { CountTerms } from '../../common/schemas/study/count-terms.ts';
 import type { StudyRecipe } from '../../common/schemas/study/study.ts';
@@ -66,7 +67,12 @@ export async function givenTerms(
   const reading: Reading = readingOf(sidecar ?? plainReading);
   return {
     counts: { ...counts, given: { name: basename(resolve(path)), ...(sidecar?.masking && { isMasked: true }) } },
-    recipe: { ...recipe, ...reading, labels: sidecar?.labels ?? recipe.labels },
+    recipe: {
+      ...recipe,
+      ...reading,
+      labels: sidecar?.labels ?? recipe.labels,
+      ...(canChooseDecoding({ ...recipe, ...reading }) && { decoding: sidecar?.decoding ?? 'plain' }),
+    },
   };
 }
 

@@ -43,6 +43,7 @@ export async function releaseToStudy(
     }
     if (isContinued) await keepParentLineage(folder, lineage);
     await write();
-    for (const warning of release.warnings) warn(warning);
+    // No model card goes with a study's files.
+    for (const risk of release.risks) warn(risk);
   });
 }

@@ -1,13 +1,16 @@
-// Asks in which format to export a trained model: as the adapter itself, or converted for another program.
+// Asks in which format to export a trained model: as the adapter itself, or converted for another program. A model that learned
+// from withdrawn data needs a second confirmation.
 
 import type { ReactElement } from 'react';
-import { useState } from 'react';
-import { hasFields, isGenerative, type ExportChoice } from '../../../src-main/contract/index.ts';
+import { useEffect, useRef, useState } from 'react';
+import { hasFields, isGenerative, type ExportChoice, type FailureRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { api } from '../../app/api.ts';
-import { attempt } from '../../app/attempt.ts';
+import { showFailure } from '../../app/attempt.ts';
+import { detailOf, failureOf } from '../../app/failures.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -38,15 +41,50 @@ export function ExportFormatDialog({ from, id, onClose }: Exportable & { readonl
   );
   const [choice, setChoice] = useState<Choice>('adapter');
   const [isPending, setPending] = useState(false);
-  const save = async (): Promise<void> => {
-    setPending(true);
-    const saved = await attempt(api[from].exportAdapter({ id, ...choices[choice] }));
+  const [withdrawal, setWithdrawal] = useState<FailureRecord | null>(null);
+  // The user may close the dialog while the export runs. A refusal is then shown as a toast.
+  const isShown = useRef(true);
+  useEffect(() => {
+    isShown.current = true;
+    return () => {
+      isShown.current = false;
+    };
+  }, []);
+  const exportModel = async (): Promise<void> => {
+    const saved = await api[from].exportAdapter({ id, ...choices[choice], allowsWithdrawn: withdrawal !== null });
     onClose();
     if (!saved || from === 'studies' || choice !== 'adapter') return showSavedToast(saved, 'common.savedTo');
     const { checkedAccuracy: accuracy } = saved;
     if (accuracy === null) showSavedToast(saved, 'runs.exported.adapterPlain');
     else showSavedToast(saved, 'runs.exported.adapter', 0, format.percent(accuracy));
   };
+  const save = async (): Promise<void> => {
+    setPending(true);
+    try {
+      await exportModel();
+    } catch (error) {
+      const failure = failureOf(error);
+      if (failure.code === 'model-withdrawn' && isShown.current) return setWithdrawal(failure);
+      showFailure(error);
+      onClose();
+    } finally {
+      setPending(false);
+    }
+  };
+  if (withdrawal !== null)
+    return (
+      <ConfirmDialog
+        title={t('exporting.withdrawn.title')}
+        confirmLabel={t('exporting.withdrawn.confirm')}
+        isDanger
+        isPending={isPending}
+        onConfirm={() => void save()}
+        onCancel={onClose}
+      >
+        <p>{detailOf(withdrawal)}</p>
+        <p>{t('exporting.withdrawn.logged')}</p>
+      </ConfirmDialog>
+    );
   return (
     <Dialog
       title={t('exporting.title')}

@@ -277,6 +277,10 @@ export const errors: Texts<typeof english> = {
     title: 'Ein Modell, das mit fast denselben Patienten trainiert wurde, ist bereits weitergegeben.',
     todo: 'Ein Vergleich beider Modelle würde die Wörter der wenigen Patienten offenlegen, in denen sie sich unterscheiden. Verwenden Sie Trainingsdaten, die sich in mindestens fünf Patienten unterscheiden, oder lassen Sie den Lauf oder die Studie ohne Wortmerkmale wiederholen (--no-words in der Kommandozeile).',
   },
+  'model-withdrawn': {
+    title: 'Dieses Modell hat aus Daten gelernt, die inzwischen widerrufen wurden.',
+    todo: 'Ein Widerruf macht das Training nicht rückgängig. Trainieren Sie das Modell erneut oder lassen Sie seine Studie wiederholen, und geben Sie dann das neue Modell weiter.',
+  },
   'people-withdrawn': {
     title: 'Das Training wurde gestoppt, weil Patientendaten in diesem Datensatz widerrufen wurden.',
     todo: 'Starten Sie eine neue Simulation, die deren Zeilen ausschließt. In einer Studie kann eine datenverantwortliche Person ohne diese Zeilen fortfahren oder die Studie verlassen.',

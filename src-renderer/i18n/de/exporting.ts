@@ -22,6 +22,12 @@ export const exporting: Texts<typeof english> = {
     title: 'transformers',
     help: 'Das ganze Modell als safetensors. Vorhersagen können abweichen, da transformers Textfenster, Kalibrierung und Schwellenwert von Cloister nicht anwendet.',
   },
+  withdrawn: {
+    title: 'Trotz Widerruf exportieren?',
+    logged:
+      'Wenn Sie dieses Modell dennoch exportieren, wird das im Audit-Protokoll vermerkt, und die Modellkarte nennt den Widerruf.',
+    confirm: 'Dennoch exportieren',
+  },
   caution:
     'Ein Modell kann seine Trainingsdaten preisgeben, und andere Programme schwärzen keine Identifikatoren. Geben Sie das Modell mit Bedacht weiter.',
 };

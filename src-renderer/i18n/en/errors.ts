@@ -276,6 +276,10 @@ export const errors = defineTexts({
     title: 'A model that was trained on nearly the same patients has already been shared.',
     todo: 'Comparing the two models would reveal the words of the few patients in whom they differ. Use data that differs in at least five training patients, or have the run or study repeated without word features (--no-words on the command line).',
   },
+  'model-withdrawn': {
+    title: 'This model learned from data that has since been withdrawn.',
+    todo: 'A withdrawal does not undo training. Train the model again, or have its study repeated, and share that model instead.',
+  },
   'people-withdrawn': {
     title: 'Training stopped because patients were withdrawn from the dataset.',
     todo: 'Start a new simulation, which will exclude their rows. In a study, a data steward can continue without their rows or leave the study.',

@@ -19,6 +19,11 @@ export const exporting = {
     title: 'transformers',
     help: 'The full model as safetensors. Predictions may differ, because transformers does not apply Cloister’s text windows, calibration or threshold.',
   },
+  withdrawn: {
+    title: 'Export despite a withdrawal?',
+    logged: 'If you export this model anyway, the audit log records that, and the model card names the withdrawal.',
+    confirm: 'Export anyway',
+  },
   caution:
     'A model can reveal its training data, and other programs do not redact identifiers. Share the model with care.',
 } as const;

@@ -38,8 +38,9 @@ function otherValue(option: Option): string | boolean {
 }
 
 const recorded = Object.entries<Option>({ ...adapterOptions, ...trainingOptions }).filter(
-  // These need a generative model or an adapter, and are tested in tests/programs/cli/chat.release.test.ts and chat-responses.study.test.ts.
-  ([name, entry]) => entry.recorded && !['system', 'thinking', 'from'].includes(name),
+  // These need a generative model or an adapter, and are tested in tests/programs/cli/chat.release.test.ts,
+  // chat-responses.study.test.ts and summary-decoding.study.test.ts.
+  ([name, entry]) => entry.recorded && !['system', 'thinking', 'decoding', 'from'].includes(name),
 );
 
 let [root, model] = ['', ''];

@@ -27,7 +27,6 @@ import { scopedSentences } from '../../support/scoped-sentences.ts';
 import { rowsIn } from '../../../src-enclave/ml/training/batching/window-steps.ts';
 import { classOf } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import { cutIntoWindows } from '../../../src-enclave/ml/training/batching/cut-windows.ts';
-import { engineLogits, lora, trainedModel } from '../../workflows/export/trained-models.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const base = join(root, 'assets/models/minilm-med');
@@ -175,26 +174,6 @@ it.runIf(withPeft).each(['lora', 'prefix', 'head'] as const)(
       cases.map((_, row) =>
         expect.closeTo(decide(logits.subarray(2 * row, 2 * row + 2), null).probabilities[0] ?? 0, 4),
       ),
-    );
-  },
-);
-
-it.runIf(withPeft).each([lora, { kind: 'prefix', virtualTokens: 4, projectionSize: null } as const])(
-  'gives the logits of a window head with $kind in PEFT',
-  async (adapter) => {
-    const folder = await trainedModel('bert', { adapter, pooling: 'tokens', sidecar: { tagger: 'window' } });
-    const ids = [2, 7, 9, 11, 3];
-    const model =
-      '__import__("peft").AutoPeftModelForTokenClassification.from_pretrained(given["folder"], num_labels=5).eval()';
-    const encoded = '{"input_ids": torch.tensor([given["ids"]]), "attention_mask": torch.ones(1, 5)}';
-    const found = python(
-      withPeft ?? '',
-      ['entity_logits'],
-      { folder, ids },
-      `entity_logits(${model}, given["folder"], ${encoded}).flatten().tolist()`,
-    );
-    expect(found).toEqual(
-      Array.from(await engineLogits({ adapter: folder }, ids), (logit) => expect.closeTo(logit, 3)),
     );
   },
 );

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
-import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
-import { decodingFor, summaryAdjustment } from '../../../src-enclave/ml/training/generation/summary-decoding.ts';
+import {
+  automaticAdjustment,
+  summaryAdjustment,
+} from '../../../src-enclave/ml/training/generation/summary-decoding.ts';
 
 /** A tokenizer that numbers words and digits as it meets them. Like SentencePiece, it drops the space before a text. */
 const pieces: string[] = [];
@@ -19,8 +21,13 @@ const tokenizer = {
 };
 
 /** Returns the change of each candidate's logit. The end-of-turn token is `#`. */
-function changes(prompt: string, written: string, candidates: readonly string[]): number[] {
-  const adjust = summaryAdjustment(encode(prompt), new Set(encode('#')), tokenizer);
+function changes(
+  prompt: string,
+  written: string,
+  candidates: readonly string[],
+  adjustment = summaryAdjustment,
+): number[] {
+  const adjust = adjustment(encode(prompt), new Set(encode('#')), tokenizer);
   const [ids, asked] = [encode(written), candidates.flatMap(encode)];
   const logits = new Float32Array(pieces.length);
   adjust(logits, ids);
@@ -57,29 +64,16 @@ const letter = 'She has a cough and a fever. She takes aspirin at night. '.repea
 const summary = 'She has a cough and a fever, and takes aspirin.';
 
 it.each([
-  ['summaries', 50, summary, 'summary'],
-  ['too few summaries', 49, summary, 'plain'],
-  ['labels', 50, ' cough', 'plain'],
-  ['rewritten letters', 50, letter, 'plain'],
-  [
-    'answers from general knowledge',
-    50,
-    'Viral infections usually resolve within two weeks without treatment',
-    'plain',
-  ],
-  ['JSON', 50, '{"has":"She has a cough and a fever. She takes aspirin."}', 'plain'],
-])('chooses the decoding after training on %s', (_, count, response, decoding) => {
-  const ids = encode(letter);
-  const text: EncodedText = {
-    ids: [...ids, ...encode(response)],
-    typeIds: [],
-    target: { kind: 'completion', start: ids.length },
-  };
-  expect(
-    decodingFor(
-      Array.from({ length: count }, () => text),
-      tokenizer,
-      { isPrivate: false, fillsForm: false },
-    ),
-  ).toBe(decoding);
+  ['a summary', letter, summary, 1],
+  ['a label', letter, ' cough', 0],
+  ['the answer to a short question', 'She has a cough and a fever. She takes aspirin?', summary, 0],
+  ['general knowledge', letter, 'Viral infections usually resolve within two weeks without treatment', 0],
+  ['JSON', letter, '{"has":"She has a cough and a fever. She takes aspirin.', 0],
+])('decides by itself whether to favour the input while it writes %s', (_, prompt, written, bias) => {
+  expect(changes(prompt, written, [' night'], automaticAdjustment)).toEqual([bias]);
+});
+
+it('lets a rewritten letter repeat a word as often as the letter does', () => {
+  expect(changes(letter, letter, [' cough'], automaticAdjustment)).toEqual([1]);
+  expect(changes(letter, `${letter}She has a cough.`, [' cough'], automaticAdjustment)).toEqual([0.4]);
 });

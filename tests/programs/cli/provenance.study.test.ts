@@ -32,6 +32,8 @@ const parentOf = (site: Site, folder: string) => site.provenance(folder, 'adapte
 const nameOf = (site: Site, folder: string): string =>
   `${folder} (${storedAdapterHash(site.at(folder, 'adapter')).slice(0, 12)})`;
 
+const despiteWithdrawal = ({ unlock }: { readonly unlock: readonly string[] }) => [...unlock, '--allow-withdrawn'];
+
 describe('a run that starts from an earlier adapter', () => {
   it('claims no ε that its parent lacked, and is retrained from the retrained parent', async () => {
     const site = await openSite();
@@ -86,14 +88,24 @@ describe('a run that starts from an earlier adapter', () => {
       ['first', 'second'].map((run) => ({ run: runOf(site, run), by: runOf(site, `${run}-WC-0001`) })),
     );
 
-    const after = await site.exported('first', ...site.unlock);
+    const refusal = async (...flags: string[]) =>
+      (await site.cloister('export', 'first', '--format', 'onnx', '--out', 'refused', '--allow-unusable', ...flags))
+        .last;
+    expect(await refusal(...site.unlock)).toMatchObject({
+      code: 'model-withdrawn',
+      message: expect.stringContaining('cloister consent retrain WC-0001'),
+    });
+    expect(await refusal()).toMatchObject({ code: 'vault-locked' });
+    expect(existsSync(site.at('refused'))).toBe(false);
+    const after = await site.exported('first', ...despiteWithdrawal(site));
     for (const said of [after.card, after.text]) expect(said).toContain('has since been withdrawn (WC-0001)');
     expect((await site.logged('adapter.exported')).at(-1)?.ids).toEqual({
       format: 'onnx',
       run: runOf(site, 'first'),
       certificate: 'WC-0001',
     });
-    expect((await site.exported('first')).card).toMatch(/stored data was locked.*\(WC-0001\)/);
+    expect((await site.logged('adapter.exported')).at(-1)?.counts).toMatchObject({ allowWithdrawn: 1 });
+    expect((await site.exported('first', '--unchecked')).card).toMatch(/stored data was locked.*\(WC-0001\)/);
     expect((await site.exported('second-WC-0001', ...site.unlock)).card).not.toContain('withdrawn');
     const late = await site.train('late', ...letters, '--from', 'first', ...lora);
     expect(late.text).toMatch(/"earlier-adapter-withdrawn".*WC-0001/);
@@ -115,9 +127,12 @@ describe('a run that starts from an earlier adapter', () => {
       [expect.stringMatching(/^run-file-/), first],
       ['study-wards', first],
     ]);
-    expect((await site.exported('file', ...site.unlock)).card).toContain('withdrawn (WC-0001)');
+    expect((await site.exported('file', ...despiteWithdrawal(site))).card).toContain('withdrawn (WC-0001)');
     expect((await site.exported('unrelated', ...site.unlock)).card).not.toContain('withdrawn');
-    expect((await site.study('later', ...wards, '--from', 'file', ...site.unlock)).text).toContain(
+    expect((await site.study('later', ...wards, '--from', 'file', ...site.unlock)).last).toMatchObject({
+      code: 'model-withdrawn',
+    });
+    expect((await site.study('later', ...wards, '--from', 'file', ...despiteWithdrawal(site))).text).toContain(
       'withdrawn (WC-0001)',
     );
     await site.succeeds('consent', 'retrain', 'WC-0001', ...site.unlock);
@@ -139,8 +154,10 @@ describe('a run that starts from an earlier adapter', () => {
       run: expect.stringMatching(/^run-other-/),
       buildsOn: first,
     });
-    expect((await site.exported('copy', ...site.unlock)).card).toMatch(/\(WC-0001\)[^]*has no provenance record/);
-    const rebuilt = await site.exported('first', ...site.unlock);
+    expect((await site.exported('copy', ...despiteWithdrawal(site))).card).toMatch(
+      /\(WC-0001\)[^]*has no provenance record/,
+    );
+    const rebuilt = await site.exported('first', ...despiteWithdrawal(site));
     expect(rebuilt.card).toMatch(/\(WC-0001\)[^]*trained without differential privacy/);
     expect(site.provenance(rebuilt.out)?.lineage).toMatchObject([{ run: first, unit: 'unknown' }]);
     await site.succeeds('consent', 'retrain', 'WC-0001', ...site.unlock);

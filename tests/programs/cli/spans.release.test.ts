@@ -26,7 +26,7 @@ it('trains, evaluates, predicts a line for each span, and looks for identifiers'
   const { test } = resultOf(await run('train --keep-identifiers --out runs/names --epochs 8 --learning-rate 0.01'));
   expect(test?.microF1).toBeGreaterThan(0.9);
   expect(test?.overlapF1).toBeGreaterThanOrEqual(test?.microF1 ?? 1);
-  expect(readFileSync(join(folder, 'runs/names/adapter/adapter_config.json'), 'utf8')).toContain('"TOKEN_CLS"');
+  expect(readFileSync(join(folder, 'runs/names/adapter/adapter_config.json'), 'utf8')).toContain('entities.py');
   expect(resultOf(await run('evaluate --adapter runs/names')).test?.byLabel).toEqual(test?.byLabel);
 
   const text = '🫁 Dr. Okafor saw lung cancer and gave aspirin for 3 days.';

@@ -1,14 +1,13 @@
-// Training on summaries chooses summary decoding, and every command that uses the model follows that choice.
+// The options or the terms choose a model's decoding, and every copy and every command follows that choice.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { readSidecar } from '../../../src-enclave/ml/model/adapters/adapter-files.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { wordsOf } from '../../support/command-words.ts';
-import { isCore } from '../../support/core-studies.ts';
 import { runRealStudy } from '../../support/real-study.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
@@ -32,7 +31,9 @@ async function setUp() {
 
 it('decodes alike in the scores of a run, in evaluate, in generate and in predict, and says so in an export', async () => {
   const { folder, run } = await setUp();
-  const { test } = resultOf(await run(`train --task chat ${data} --model tiny --epochs 1 --out one`));
+  const { test } = resultOf(
+    await run(`train --task chat ${data} --model tiny --epochs 1 --decoding summary --out one`),
+  );
   expect(test).toMatchObject({ decoding: 'summary' });
   // Release 0.4.0 would give other responses, and refuses this schema.
   expect(readSidecar(join(folder, 'one/adapter'))).toMatchObject({ decoding: 'summary', schema: 4 });
@@ -70,11 +71,10 @@ it('decodes alike in the scores of a run, in evaluate, in generate and in predic
   expect(JSON.stringify(warned)).toContain('text-profile.json in adapter is damaged');
 });
 
-it('does not let the training rows choose under differential privacy', async () => {
+it('decides for each response by default, also under differential privacy', async () => {
   const { run } = await setUp();
   const { test } = resultOf(await run(`train --task chat ${data} --model tiny --epochs 1 --epsilon 8 --out one`));
-  expect(test).toHaveProperty('rouge1');
-  expect(test).not.toHaveProperty('decoding');
+  expect(test).toMatchObject({ rouge1: expect.any(Number), decoding: 'auto' });
 });
 
 it('refuses summary decoding for a model that writes no responses', async () => {
@@ -85,15 +85,16 @@ it('refuses summary decoding for a model that writes no responses', async () => 
   expect(refusalOf(end, 'option-invalid')).toMatch(/Summary decoding needs a model that responds in free text/);
 });
 
-it.skipIf(isCore)('is chosen by each hospital of a study, for its test and for its adapter', async () => {
+it('gives the copies of a study’s office and hospitals the decoding and the redaction of its terms', async () => {
   const { folder } = await setUp();
   let printed = '';
-  await runRealStudy({
+  const { saved } = await runRealStudy({
     folder,
-    study: wordsOf(`--licence MIT --task chat --model ${join(folder, 'tiny')} --cut 1 --epochs 1`),
-    hospitals: { ash: wordsOf(data), birch: wordsOf(data) },
+    study: wordsOf(`--licence MIT --task chat --model ${join(folder, 'tiny')} --cut 1 --epochs 1 --decoding summary`),
+    hospitals: { ash: wordsOf(data), birch: wordsOf(`${data} --keep-identifiers`) },
     onJoin: (name, child) => child.stdout?.on('data', (lines: string) => name === 'ash' && (printed += lines)),
   });
   expect(printed).toContain('"decoding":"summary"');
-  expect(readSidecar(join(folder, 'ash/SIMULATED-adapter'))).toMatchObject({ decoding: 'summary' });
+  for (const copy of [saved.at(-1) ?? '', 'ash/SIMULATED-adapter', 'birch/SIMULATED-adapter'])
+    expect(readSidecar(resolve(folder, copy))).toMatchObject({ decoding: 'summary', masking: { style: 'words' } });
 });

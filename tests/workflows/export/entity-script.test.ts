@@ -30,22 +30,21 @@ async function exportedEntityModel(format: Format, family: string, training: Tra
 }
 
 it.each(['safetensors', 'peft'] as const)(
-  'a %s export includes entities.py, and warns that a standard token classifier is less accurate',
+  'a %s export includes entities.py, and names it where the usual loading code looks for the task',
   async (format) => {
     const { folder } = await exportedEntityModel(format, 'bert');
     expect(readdirSync(folder)).toEqual(expect.arrayContaining(['entities.py', 'classify.py', 'note_statements.py']));
-    expect(readFileSync(join(folder, 'README.md'), 'utf8')).toMatch(
-      /python entities\.py[^]*standard token classifier, which is much less accurate/,
-    );
+    expect(readFileSync(join(folder, 'README.md'), 'utf8')).toMatch(/python entities\.py[^]*By itself, \w+ refuses/);
+    const config = readFileSync(join(folder, format === 'peft' ? 'adapter_config.json' : 'config.json'), 'utf8');
+    expect(config).toMatch(/"(?:task|problem)_type": "[^"]*entities\.py/);
   },
 );
 
 const script = `
-import json, sys, transformers
+import json, sys
 given = json.load(sys.stdin.buffer)
 sys.path.insert(0, given["cases"][0]["folder"])
 from entities import EntityRecognizer
-transformers.pipeline("token-classification", given["cases"][0]["folder"])("No fever.")
 print(json.dumps([EntityRecognizer(case["folder"], case["base"])(given["text"]) for case in given["cases"]]))`;
 
 it.runIf(python)('entities.py finds the entities that Cloister finds', { timeout: 600_000 }, async () => {
@@ -84,4 +83,26 @@ it.runIf(python)('entities.py finds the entities that Cloister finds', { timeout
         probability: expect.closeTo(probability, 3),
       })),
     });
+});
+
+const usualCode = `
+import json, sys, peft, transformers
+merged, adapter, base = sys.argv[1:]
+def failure(load):
+    try: load()
+    except Exception as error: return str(error)
+auto = transformers.AutoModelForTokenClassification
+print(json.dumps([failure(load) for load in [
+    lambda: transformers.pipeline("token-classification", merged),
+    lambda: auto.from_pretrained(merged),
+    lambda: transformers.BertForTokenClassification.from_pretrained(merged),
+    lambda: peft.AutoPeftModelForTokenClassification.from_pretrained(adapter, num_labels=5),
+    lambda: peft.PeftModel.from_pretrained(auto.from_pretrained(base, num_labels=5), adapter),
+]]))`;
+
+it.runIf(python)('the usual loading code fails, and names entities.py', { timeout: 600_000 }, async () => {
+  const base = join(models, 'minilm-med');
+  const { adapter, folder } = await exportedEntityModel('safetensors', 'bert', { base });
+  const printed = execFileSync(python ?? '', ['-c', usualCode, folder, adapter, base], { encoding: 'utf8' });
+  expect(JSON.parse(printed)).toEqual(Array.from({ length: 5 }, () => expect.stringContaining('entities.py')));
 });

@@ -240,7 +240,7 @@ it('refuses to redact a language that the identifier check does not cover', asyn
 
 it('keeps the identifiers for an entity model only if its labels and its marked words both are identifiers', async () => {
   const isRedacted = async (words: string, label: string, flags = {}) => {
-    const rows = visits.map(({ note }, at) => {
+    const rows = visits.map(({ note = '' }, at) => {
       const start = note.indexOf(words);
       return { note, spans: at % 5 === 0 ? [] : [{ start, end: start + words.length, label }] };
     });

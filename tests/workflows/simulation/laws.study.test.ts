@@ -107,7 +107,9 @@ describe('a run folder', () => {
     expect(readdirSync(join(folder, 'one'))).toEqual(
       expect.arrayContaining(['adapter', 'metrics.jsonl', 'options.json', 'plan.json', 'report.html']),
     );
+    // The tiny model learns nothing in so few steps.
     expect(readdirSync(join(folder, 'one/adapter')).sort()).toEqual([
+      'NOT-USABLE.txt',
       'adapter_config.json',
       'adapter_model.safetensors',
       'cloister.json',

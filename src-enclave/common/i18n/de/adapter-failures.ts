@@ -82,6 +82,10 @@ export const adapterFailures = {
   destinationNotFolder: '{{name}} ist kein Ordner. Wählen Sie ein anderes Ziel.',
   exportFileTooLarge:
     'Eine Datei des Exports ist für dieses Dateisystem zu groß, daher wurde nichts gespeichert. Wählen Sie einen anderen Datenträger.',
+  modelWithdrawn:
+    'Dieses Modell oder ein früherer Adapter, auf dem es aufbaut, hat aus Daten gelernt, die inzwischen widerrufen wurden ({{certificates}}). Verwenden Sie ein Modell, das ohne diese Daten trainiert wurde.',
+  withdrawalsNeedVault:
+    'Dieses Modell muss zuerst mit den Widerrufen auf diesem Computer abgeglichen werden. Entsperren Sie die gespeicherten Daten unter $t(controls.home), und versuchen Sie es erneut.',
   releaseNeedsVault:
     'Dieses Modell enthält eine Wortliste und muss zuerst mit den früher weitergegebenen Modellen verglichen werden. Entsperren Sie die gespeicherten Daten unter $t(controls.home), und versuchen Sie es erneut.',
   sourcesUnsupported:
@@ -91,7 +95,7 @@ export const adapterFailures = {
   responseLimitUnused:
     'Eine Grenze für die Antwortlänge braucht ein Modell, das Freitext erzeugt. Entfernen Sie die Grenze.',
   decodingUnused:
-    'Die Dekodierung für Zusammenfassungen braucht ein Modell, das in Freitext antwortet. Entfernen Sie diese Option.',
+    'Die Dekodierung für Zusammenfassungen braucht ein Modell, das in Freitext antwortet und nicht auf dem Server bleibt. Entfernen Sie diese Option.',
   secondTextUnused: 'Dieser Adapter wurde mit einzelnen Texten trainiert. Entfernen Sie den zweiten Text.',
   secondTextNeeded: 'Dieser Adapter wurde mit Textpaaren trainiert. Geben Sie auch den zweiten Text an.',
   inRow: 'Zeile {{row}}: {{problem}}',

@@ -105,7 +105,7 @@ export const methods = {
     simulated: 'Die Attestierung des Servers war simuliert.',
     unattested: 'Der Server war nicht attestiert.',
   },
-  pads: 'Die Verbindungen zum Server waren mit One-Time-Pads verschlüsselt.',
+  pads: 'Die Verbindungen zum Server waren mit vorab geteilten One-Time-Pads verschlüsselt.',
   epochs: 'Epochen',
   epochsPerRound: 'Epochen je Runde',
   noPrivacy: 'Differential Privacy war nicht vorgeschrieben.',
@@ -153,6 +153,7 @@ export const methods = {
     plain: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0).',
     summary:
       'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0), mit einem Logit-Bias für die Tokens der Eingabe und einer Häufigkeitsstrafe für wiederholte Wörter.',
+    auto: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0). Gab eine Antwort eine lange Eingabe in Prosa wieder, kamen ein Logit-Bias für die Tokens der Eingabe und eine Häufigkeitsstrafe für wiederholte Wörter hinzu.',
     byHospital:
       'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0). Ein Krankenhaus, dessen Referenzen Zusammenfassungen waren, verwendete dabei einen Logit-Bias für die Tokens der Eingabe und eine Häufigkeitsstrafe für wiederholte Wörter.',
   },

@@ -46,6 +46,8 @@ export const terms = {
   question: 'dem Modell wird zu jedem Text diese Frage gestellt: „{{question}}“',
   patientLevel:
     'die Labels gelten für Patienten. Alle Texte eines Patienten werden zusammengefügt und zählen als eine Zeile, daher brauchen Ihre Daten Patientenkennungen',
+  redactsInputs: 'jede Kopie des Modells schwärzt die Identifikatoren in neuen Texten',
+  keepsIdentifiers: 'das Modell liest neue Texte mit ihren Identifikatoren',
   whole: 'jeder Text wird vollständig gelesen',
   cut: 'jeder Text wird auf {{count}} Token gekürzt',
   trains: '{{adapter}}, Aufgabe {{task}}: {{course}}',

@@ -90,6 +90,14 @@ export const adapterFailures = {
   destinationNotFolder: '{{name}} is not a folder. Choose another destination.',
   exportFileTooLarge:
     'A file of the export is too large for this file system, so nothing was saved. Choose another disk.',
+  modelWithdrawn:
+    'This model, or an earlier adapter that it builds on, learned from data that has since been withdrawn ({{certificates}}). Use a model that was trained without that data.',
+  modelWithdrawn_terminal:
+    'This model, or an earlier adapter that it builds on, learned from data that has since been withdrawn ({{certificates}}). Retrain it with cloister consent retrain {{latest}}, or have its study repeated. To pass it on anyway, use --allow-withdrawn, which the audit log records.',
+  withdrawalsNeedVault:
+    'This model must first be checked against the withdrawals on this computer. Unlock the stored data on $t(controls.home), then try again.',
+  withdrawalsNeedVault_terminal:
+    'This model must first be checked against the withdrawals on this computer. Unlock the stored data, for example with --passphrase-file. To skip the check, use cloister export --unchecked, which the audit log records.',
   releaseNeedsVault:
     'This model lists words, and must first be compared with the models that were shared before. Unlock the stored data on $t(controls.home), then try again.',
   releaseNeedsVault_terminal:
@@ -104,7 +112,8 @@ export const adapterFailures = {
     'The saved rows were predicted with a different arithmetic, computer or release, and this run gives other results for them. Resume with the --arithmetic of the first run, or start again with --overwrite and without --resume.',
   responseLimitUnused: 'A limit on the length of responses needs a model that generates free text. Remove the limit.',
   responseLimitUnused_terminal: '--max-new-tokens needs a model that generates free text. Remove that option.',
-  decodingUnused: 'Summary decoding needs a model that responds in free text. Remove that option.',
+  decodingUnused:
+    'Summary decoding needs a model that responds in free text, and that the server does not keep. Remove that option.',
   secondTextUnused: 'This adapter was trained on single texts. Remove the second text.',
   secondTextUnused_terminal: 'This adapter was trained on single texts. Remove {{second}}.',
   secondTextNeeded: 'This adapter was trained on text pairs. Specify the second text as well.',

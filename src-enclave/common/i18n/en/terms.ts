@@ -47,6 +47,8 @@ export const terms = {
   question: 'the model is asked this question about each text: “{{question}}”',
   patientLevel:
     'labels apply to patients. All notes of a patient are joined into one text and count as one row, so your data needs patient IDs',
+  redactsInputs: 'every copy of the model redacts the identifiers in new texts',
+  keepsIdentifiers: 'the model reads new texts with their identifiers',
   whole: 'each text is read in full',
   cut: 'each text is truncated to {{count}} tokens',
   trains: '{{adapter}}, task {{task}}: {{course}}',

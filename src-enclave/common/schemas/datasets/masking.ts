@@ -14,6 +14,9 @@ export type MaskStyle = z.infer<typeof maskStyleSchema>;
 const maskActionSchema = z.enum(['mask', 'generalise', 'keep']);
 export type MaskAction = z.infer<typeof maskActionSchema>;
 
+/** Follows HIPAA Safe Harbor: detected dates and ages are generalised. Every class that a policy does not list is redacted. */
+export const defaultMaskPolicy = { date: 'generalise', age: 'generalise' } as const;
+
 export const maskingSchema = z.object({
   style: maskStyleSchema,
   /** The version of the identifiers check. Absent if it was not recorded. */

@@ -22,5 +22,10 @@ export const exportChoiceSchema = z.object({
 });
 export type ExportChoice = z.infer<typeof exportChoiceSchema>;
 
-/** The optional format field of the app's export calls. If it is absent, the adapter is exported unchanged in PEFT's layout. */
-export const exportedAs = { as: exportChoiceSchema.optional() };
+/** The optional fields of the app's export calls. */
+export const exportedAs = {
+  /** If absent, the adapter is exported in PEFT's layout. */
+  as: exportChoiceSchema.optional(),
+  /** True if the user has decided to export a model although it learned from data that has since been withdrawn. */
+  allowsWithdrawn: z.boolean().optional(),
+};

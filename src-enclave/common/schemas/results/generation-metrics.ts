@@ -135,5 +135,5 @@ export const unfinishedSchema = z.enum(['limit', 'loop']);
 export type Unfinished = z.infer<typeof unfinishedSchema>;
 
 /** `plain` uses the model's own probabilities. `summary` favours the input's words, and penalises repeated ones. */
-export const decodingSchema = z.enum(['plain', 'summary']);
+export const decodingSchema = z.enum(['auto', 'plain', 'summary']);
 export type Decoding = z.infer<typeof decodingSchema>;

@@ -64,6 +64,9 @@ const chosenFor = {
   weightDecay: [],
   system: ['task'],
   thinking: ['task', 'model'],
+  decoding: ['task'],
+  maskIdentifiers: ['task'],
+  keepIdentifiers: ['task'],
   seed: [],
 } as const satisfies { [Name in keyof StudyOptions]: readonly Aspect[] };
 

@@ -140,6 +140,8 @@ export const termFieldsSchema = z.strictObject({
   modelForOffice: z.literal(true).optional(),
   /** How many texts a hospital may send each day to a model that the server keeps. If absent, responses are unlimited and exact. */
   queriesPerDay: z.int().positive().max(maxQueriesPerDay).optional(),
+  /** Whether every copy of the model redacts new texts (./model-inputs.ts). Release 0.5.0 omits this field and refuses terms that have it. */
+  redactsInputs: z.boolean().optional(),
   /** True if hospitals start with shielded training. It changes no message, so the server cannot enforce it. */
   shielded: z.literal(true).optional(),
   /** Absent if the study office stated neither the rows nor their length. */

@@ -6,6 +6,7 @@ import { defaultHyperparameters, defaultTargets, defaultVirtualTokens } from '..
 import type { ChosenIn } from '../../options/option-schemas.ts';
 import { isReadWhole, linearForm, type Reading } from '../../options/reading.ts';
 import { adapterOptions, federationOptions, trainingOptions } from '../../options/table.ts';
+import { redactsByDefault } from './model-inputs.ts';
 import { joinNames } from './name-lists.ts';
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import {
@@ -113,6 +114,7 @@ export function optionsOfRecipe(
     question: recipe.question,
     system: recipe.system,
     thinking: recipe.thinking,
+    decoding: unlessDefault(recipe.decoding, trainingOptions.decoding.default),
     seed: unlessDefault(recipe.seed, trainingOptions.seed.default),
     cut: split?.cut,
     states: unlessDefault(split?.format, federationOptions.states.default),
@@ -196,6 +198,8 @@ export function optionsOfTerms(stored: StudyTerms): OptionValues {
     purpose: terms.purpose,
     labels: recipe.labels,
     meanings: terms.meanings,
+    maskIdentifiers: (terms.redactsInputs === true && !redactsByDefault(recipe)) || undefined,
+    keepIdentifiers: (terms.redactsInputs === false && redactsByDefault(recipe)) || undefined,
     schema: recipe.form,
     model: model.name,
     licence: model.licence,

@@ -107,6 +107,11 @@ export function termRows(
       'texts',
       isReadWhole(recipe) || recipe.form ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens }),
     ],
+    [
+      'texts',
+      terms.redactsInputs !== undefined &&
+        sentence(terms.redactsInputs ? 'terms.redactsInputs' : 'terms.keepsIdentifiers'),
+    ],
     ['texts', recipe.patientLevel && sentence('terms.patientLevel')],
     ['texts', recipe.question !== undefined && sentence('terms.question', { question: recipe.question })],
     ['texts', hasDates(recipe.form) && sentence(recipe.extractor ? 'forms.terms.datesLearned' : 'forms.terms.dates')],

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { findIdentifiers } from '../../identifiers/find-identifiers.ts';
-import { areIdentifierLabels } from '../../identifiers/second-detector.ts';
+import { areIdentifierLabels } from '../../../common/schemas/datasets/identifier-labels.ts';
 import { distinctLabels } from '../check-labels.ts';
 import type { DatasetOptions } from '../task-data.ts';
 import { readRows, type Watching } from '../task-rows.ts';

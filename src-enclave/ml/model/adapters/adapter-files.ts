@@ -14,6 +14,7 @@ import { provenanceSchema } from '../../../common/schemas/results/provenance.ts'
 import { readingFields, type Reading } from '../../../common/options/reading.ts';
 import type { ModelConfig } from '../config.ts';
 import { headModules, sentencePoolingOf } from '../heads/classification-head.ts';
+import { needsEntityScript } from '../heads/window-head.ts';
 import { isPromptMethod, ModelDefinition, classesOf, type AdapterConfig } from '../model-definition.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
@@ -58,7 +59,7 @@ const sidecarSchema = z.object({
     .positive()
     .max(1 << 24),
   /** How the model generates responses, unless the user chooses. It is absent for plain decoding. */
-  decoding: z.literal('summary').optional(),
+  decoding: z.enum(['auto', 'summary']).optional(),
   /** The base model's name. Set only for a head-only adapter, which may have no adapter_config.json to record it. */
   baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */
@@ -147,6 +148,7 @@ type SaveAdapter = {
 
 function taskType(definition: ModelDefinition): string {
   if (definition.head.kind === 'languageModel') return 'CAUSAL_LM';
+  if (definition.head.readsNeighbours) return needsEntityScript;
   if (definition.head.pooling === 'tokens') return 'TOKEN_CLS';
   return sentencePoolingOf(definition.head) === null ? 'SEQ_CLS' : 'FEATURE_EXTRACTION';
 }

@@ -5,6 +5,7 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
 import { isEncoder, type ModelConfig } from '../config.ts';
 import type { ClassificationHead } from '../heads/classification-head.ts';
+import { needsEntityScript } from '../heads/window-head.ts';
 import type { HeadConfig, ModelDefinition } from '../model-definition.ts';
 import { tagCount } from '../objectives/token-tags.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
@@ -39,7 +40,8 @@ export function headOf(
       throw failureFor('adapter-invalid', 'headMissing');
     return { kind: 'languageModel' };
   }
-  if (type === 'TOKEN_CLS' && sidecar === null) throw failureFor('adapter-invalid', 'headLabelsMissing');
+  if ((type === 'TOKEN_CLS' || type === needsEntityScript) && sidecar === null)
+    throw failureFor('adapter-invalid', 'headLabelsMissing');
   const isRead = isEncoder(config);
   const pooling = sidecar?.pooling ?? publishedPooling(config);
   const classes = weight.shape[0] ?? 0;

@@ -1,5 +1,5 @@
 // The window head of entity recognition: a linear layer over the previous, the current and the next token. PEFT and transformers cannot
-// load it, so their standard token classifier is trained beside it (docs/decisions/0058-entities-have-two-heads.md).
+// load it, and their standard token classifier is trained beside it (docs/decisions/0058-entities-have-two-heads.md).
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
@@ -9,6 +9,12 @@ import { applyDropout, type ForwardInputs } from '../families/forward.ts';
 
 /** The weight of the standard classifier's loss in training. Stored runs rely on it, so a change needs a new `Reading.tagger`. */
 export const standardLossWeight = 0.3;
+
+/**
+ * Stands where PEFT expects `task_type` and transformers `problem_type`. Both would silently use the standard classifier, but they refuse an
+ * unknown value and quote it (`PeftConfigMixin.__post_init__` and the validation of `PreTrainedConfig`). Release 0.5.0 reads 64 characters.
+ */
+export const needsEntityScript = 'Load this model with entities.py, which cloister export writes.';
 
 /** The window head's outputs are those for the previous token, then those for the current one, then those for the next. */
 export const windowTokens = 3;

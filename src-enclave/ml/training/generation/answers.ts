@@ -15,7 +15,7 @@ import type { AnsweringModel } from '../model-session.ts';
 import { chooseFromLogits, type ChooseNext } from './generation.ts';
 import { defaultResponseTokens, endsInLoop, nextLoopCheck } from './response-length.ts';
 import { greedy, type Sampling } from './sampling.ts';
-import { summaryAdjustment } from './summary-decoding.ts';
+import { automaticAdjustment, summaryAdjustment } from './summary-decoding.ts';
 
 export type Writer = {
   readonly session: AnsweringModel;
@@ -89,8 +89,10 @@ type Draws = { readonly sampling: Sampling; readonly seed: number };
 function chooserFor(writer: Writer, drafts: readonly Draft[], draws: Draws): ChooseNext {
   const [{ vocabSize }, stopIds] = [writer.session.definition.config, stopIdsOf(writer)];
   const choose = chooseFromLogits(drafts.length, vocabSize, { ...draws, stopIds });
-  if (writer.decoding !== 'summary') return choose;
-  const adjusters = drafts.map(({ prompt }) => summaryAdjustment(prompt, stopIds, writer.tokenizer));
+  const { decoding = 'plain' } = writer;
+  if (decoding === 'plain') return choose;
+  const adjustment = decoding === 'auto' ? automaticAdjustment : summaryAdjustment;
+  const adjusters = drafts.map(({ prompt }) => adjustment(prompt, stopIds, writer.tokenizer));
   return (logits) => {
     for (const [row, { ids }] of drafts.entries())
       adjusters[row]?.(logits.subarray(row * vocabSize, (row + 1) * vocabSize), ids);

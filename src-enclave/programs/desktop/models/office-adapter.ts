@@ -8,10 +8,12 @@ import { jsonOrNull } from '../../../common/base/json.ts';
 import { knownOffices } from '../../../workflows/host/known-offices.ts';
 import { officeFolders } from '../../../common/schemas/study/office-work.ts';
 import { officeViewSchema } from '../../../common/schemas/study/office.ts';
+import { studyFiles } from '../../../common/schemas/study/study.ts';
+import { readTerms } from '../../../security/channel/invitation.ts';
 import type { StudyAdapter } from '../studies/study-service.ts';
 
 /** Reads the files that office-results.ts writes. A folder that the confined enclave cannot read is skipped. */
-async function finalAdapter(dataRoot: string, study: string): Promise<string | null> {
+async function finalAdapter(dataRoot: string, study: string): Promise<StudyAdapter | null> {
   for (const office of await knownOffices(dataRoot)) {
     const results = join(office, officeFolders.results);
     const ended = await readFile(join(results, 'study-ended.json'), 'utf8').catch(() => '');
@@ -19,7 +21,10 @@ async function finalAdapter(dataRoot: string, study: string): Promise<string | n
     const last = view?.study === study ? view.completed.findLast(({ hasAdapter }) => hasAdapter) : undefined;
     if (last === undefined) continue;
     const folder = ['', 'SIMULATED-'].map((mark) => join(results, `${mark}round-${last.round}`)).find(existsSync);
-    if (folder !== undefined) return folder;
+    if (folder === undefined) continue;
+    // Up to release 0.5.0, neither the terms nor the office's copy recorded the redaction.
+    const terms = readTerms(await readFile(join(office, studyFiles.terms)));
+    return { folder, isRedacted: terms.redactsInputs === undefined };
   }
   return null;
 }
@@ -36,11 +41,8 @@ export async function adapterOfStudy(
   try {
     return await ofHospital(study);
   } catch (error) {
-    const folder = hasCode(error, 'study-invalid', 'run-nothing-to-export')
-      ? await finalAdapter(dataRoot, study)
-      : null;
-    if (folder === null) throw error;
-    // The office's copy does not record how the hospitals redacted their texts, so the default redaction is applied.
-    return { folder, isRedacted: true };
+    const found = hasCode(error, 'study-invalid', 'run-nothing-to-export') ? await finalAdapter(dataRoot, study) : null;
+    if (found === null) throw error;
+    return found;
   }
 }

@@ -36,10 +36,10 @@ export type RunExports = {
   /**
    * Saves the adapter in a new folder inside `folder`. For an unfinished run, this is the adapter of its last completed round.
    * @param as The format of another program. Defaults to PEFT.
-   * @throws Failure run-missing, run-busy, run-nothing-to-export, not-permitted, option-invalid, no-permission, disk-full, or any failure
-   * from opening a model.
+   * @throws Failure run-missing, run-busy, run-nothing-to-export, not-permitted, model-withdrawn, option-invalid, no-permission, disk-full,
+   * or any failure from opening a model.
    */
-  adapter(id: string, folder: string, as?: ExportChoice): Promise<Saved>;
+  adapter(id: string, folder: string, as?: ExportChoice, allowsWithdrawn?: boolean): Promise<Saved>;
   /** Returns the report as HTML. @throws Failure run-missing, run-nothing-to-export. */
   report(id: string, language?: ResultLanguage): Promise<string>;
 };
@@ -82,7 +82,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
       if (events.length === 0) throw failureFor('run-nothing-to-export', 'nothingToReport');
       return renderReport(events, language);
     },
-    async adapter(id, folder, as) {
+    async adapter(id, folder, as, allowsWithdrawn = false) {
       const choice = runs.expectIdle(id);
       const summary = runs.summary(id);
       const own = files.folder(id);
@@ -103,7 +103,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
         const { plan, round, baseModel } = stored;
         const name = `${choice.kind === 'simulate' ? 'SIMULATED-' : ''}${plan.model.name}-${id}`;
         const [destination, source] = [
-          { folder, name, records },
+          { folder, name, records: { ...records, allowsWithdrawn } },
           { adapter, object: { kind: 'run', id } },
         ];
         if (as !== undefined)

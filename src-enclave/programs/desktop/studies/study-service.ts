@@ -91,7 +91,8 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
   const adapter = async (id: string): Promise<StudyAdapter> => {
     const { terms, agreement } = await recordOf(id);
     const folder = adapterFolderIn(studyFolder(dataRoot, id), terms.isSimulated);
-    if (existsSync(folder)) return { folder, isRedacted: agreement !== null && agreement.registered !== null };
+    const isRedacted = terms.redactsInputs === undefined && agreement !== null && agreement.registered !== null;
+    if (existsSync(folder)) return { folder, isRedacted };
     const isKept = decodeTerms(terms).keepsModel;
     const why = isKept ? phrase('modelOnServer') : phrase('noRoundYet');
     throw failureFor('run-nothing-to-export', 'studyWithoutAdapter', { why });
@@ -295,9 +296,10 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       return all.filter(({ event }) => event.kind !== 'step' || lastSteps.get(event.round) === event);
     },
 
-    async exportAdapter({ id, folder: target, as }) {
+    async exportAdapter({ id, folder: target, as, allowsWithdrawn = false }) {
       const [study, { folder }] = [await recordOf(id), await adapter(id)];
-      return await exportStudyAdapter({ study, adapter: folder, dataRoot }, { folder: target, records }, as);
+      const destination = { folder: target, records: { ...records, allowsWithdrawn } };
+      return await exportStudyAdapter({ study, adapter: folder, dataRoot }, destination, as);
     },
 
     async saveEvidence({ id, folder: target }) {

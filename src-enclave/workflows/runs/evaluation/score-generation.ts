@@ -104,7 +104,7 @@ export async function scoreGeneration(
   const before = initial && (await responsesTo({ ...writer, parameters: initial }, texts, known.initial, patience));
   const { withMarks, writtenMetrics } = await import('../../../ml/training/evaluation/generation-metrics.ts');
   const rows = answers.map((row, at) => ({ ...row, trivial: texts[at]?.trivial }));
-  const decoded = writer.decoding === 'summary' && { decoding: writer.decoding };
+  const decoded = (writer.decoding ?? 'plain') !== 'plain' && { decoding: writer.decoding };
   if (!restatesInput(texts)) return { ...writtenMetrics(rows, before, fields), ...decoded };
   const { onHeartbeat } = patience;
   const checked = await withMarks(await withMarks(rows, 'wanted', onHeartbeat), 'written', onHeartbeat);

@@ -11,6 +11,9 @@ import type { Decoding } from '../../../common/schemas/results/generation-metric
 import type { Masking } from '../../../common/schemas/datasets/masking.ts';
 import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
+import { trainedDecoding } from '../../../common/options/decoding.ts';
+import { maskingOfStudy } from '../../../common/schemas/study/model-inputs.ts';
+import type { StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { CompleteModel } from '../../../ml/training/linear/fit-linear.ts';
 import type { ModelSession } from '../../../ml/training/model-session.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
@@ -58,6 +61,15 @@ export async function saveRunAdapter(
   await saveTrainedAdapter(folder, model, facts, parameters, decision);
 }
 
+/** Returns what every copy of a study's model records from the terms. */
+export const factsOfTerms = (terms: StudyTerms): Omit<AdapterFacts, 'lineage'> => ({
+  ...terms.recipe,
+  modelSha256: terms.model.sha256,
+  isSimulated: terms.isSimulated,
+  masking: maskingOfStudy(terms),
+  decoding: trainedDecoding(terms.recipe),
+});
+
 /**
  * Saves the model that a study published: its adapter, plus the word-count head and decision rule if it has them.
  * @throws Failure disk-full, no-permission.
@@ -102,7 +114,7 @@ export async function saveTrainedAdapter(
       ...(hasLabelSets(task) && { problem_type: 'multi_label_classification' }),
       labels: [...labels],
       ...readingOf(reading),
-      ...(decoding === 'summary' && { decoding }),
+      ...(decoding !== undefined && decoding !== 'plain' && { decoding }),
       ...(definition.words && { words: true }),
       baseModelSha256: modelSha256,
       masking: masking ?? null,

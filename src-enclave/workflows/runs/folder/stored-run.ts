@@ -15,6 +15,7 @@ import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
+import { trainedDecoding } from '../../../common/options/decoding.ts';
 import { maskingOfEarlierRun } from '../../../common/schemas/datasets/masking.ts';
 import { planSchema, type RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
@@ -122,7 +123,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       initial,
       parameters,
       decision: readDecision(join(folder, 'adapter'), labels.length) ?? shared?.decision ?? null,
-      decoding: responds(task) ? readSidecar(join(folder, 'adapter'))?.decoding : undefined,
+      decoding: responds(task) ? storedDecoding(folder, plan) : undefined,
       round: shared === null ? (plan.federation?.rounds ?? 0) : round,
       dispose,
     };
@@ -130,4 +131,10 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
     await dispose();
     throw error;
   }
+}
+
+/** An unfinished simulation has no adapter yet, so its plan decides. */
+function storedDecoding(folder: string, { data, training }: RunPlan): StoredRun['decoding'] {
+  const sidecar = readSidecar(join(folder, 'adapter'));
+  return sidecar === null ? trainedDecoding({ ...data, decoding: training.decoding }) : sidecar.decoding;
 }

@@ -31,7 +31,7 @@ import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { extractForms } from '../../../ml/tasks/fields/index.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
-import { chosenDecoding } from './chosen-decoding.ts';
+import { chosenDecoding } from '../../../common/options/decoding.ts';
 
 /**
  * Yields the output in pieces.

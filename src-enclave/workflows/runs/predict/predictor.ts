@@ -23,7 +23,7 @@ import type { TrainedModel } from '../../../ml/tasks/task-kind.ts';
 import { readProfile } from './text-profile.ts';
 import { maskingFor } from '../../../common/schemas/tasks/fields/form.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
-import { chosenDecoding } from './chosen-decoding.ts';
+import { chosenDecoding } from '../../../common/options/decoding.ts';
 import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
 
 export type Predictor = TrainedModel & {

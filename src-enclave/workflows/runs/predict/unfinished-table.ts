@@ -108,7 +108,7 @@ export async function openTable(
         expectFreePlace({ ...place, resumes: true });
         await rename(table, path);
         await syncFolder(dirname(path));
-        await rm(stateFile(path));
+        await rm(stateFile(path), { force: true });
       },
       close: async () => {
         if (!existsSync(stateFile(path))) await rm(folder, { recursive: true, force: true });

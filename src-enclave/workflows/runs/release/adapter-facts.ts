@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { modelFileNames } from '../../../federation/counts/model-files.ts';
 import { readSidecar, type AdapterSidecar } from '../../../ml/model/adapters/adapter-files.ts';
+import { needsEntityScript } from '../../../ml/model/heads/window-head.ts';
 import {
   hasEmbeddings,
   provenanceOf,
@@ -64,10 +65,14 @@ export function filesToPassOn(
     existsSync(join(folder, name)),
   );
   const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(folder, name))]));
-  const stored = files.get('cloister.json');
-  if (stored !== undefined && sidecar?.provenance === undefined) {
-    const described = Object.assign({}, JSON.parse(stored.toString('utf8')), { provenance });
-    files.set('cloister.json', Buffer.from(`${JSON.stringify(described, null, 2)}\n`));
-  }
+  const update = (name: string, fields: object): void => {
+    const stored = files.get(name);
+    if (stored === undefined) return;
+    const updated: unknown = Object.assign({}, JSON.parse(stored.toString('utf8')), fields);
+    files.set(name, Buffer.from(`${JSON.stringify(updated, null, 2)}\n`));
+  };
+  // Earlier releases wrote neither of these.
+  if (sidecar?.provenance === undefined) update('cloister.json', { provenance });
+  if (sidecar?.tagger !== undefined) update('adapter_config.json', { task_type: needsEntityScript });
   return files;
 }

@@ -58,7 +58,7 @@ export function withPeftFiles(
   const folded = `Load this adapter on ${generalModel}. Its weights already include the LoRA that turns that model into ${sidecar?.folded?.model}.`;
   const decision = '`decision.json` holds the calibration and the threshold. PEFT does not apply them.';
   const tagger =
-    'By itself, PEFT uses the standard token classifier, which is much less accurate than Cloister’s window head. An export in the format safetensors or onnx includes a script that applies that head.';
+    'By itself, PEFT refuses this adapter, because it cannot apply the window head. Every export includes a script that applies it.';
   const lines = [
     'PEFT reads `adapter_config.json` and `adapter_model.safetensors`. `cloister.json` holds the provenance record and the settings that PEFT has no field for.',
     ...(filesWithoutNoise.includes(decisionFileName) ? [decision] : []),

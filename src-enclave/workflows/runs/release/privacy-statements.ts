@@ -116,12 +116,12 @@ function wordsStatement({ hasWordPairs, provenance, sidecar }: AdapterFacts): st
   return `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} Detected identifiers are excluded. The file’s weights show which labels each word is associated with. ${ofLabels}`;
 }
 
-const outlierStatement =
-  'The weights can still single out the common words of a text that is unlike the others with its label or value.';
+const wordHeadStatement = (facts: AdapterFacts): string =>
+  `${wordsStatement(facts)} The weights can still single out the common words of a text that is unlike the others with its label or value.`;
 
 /** Returns statements about what individual files reveal about the training texts. */
 export const textStatements = (facts: AdapterFacts): readonly string[] => [
-  ...(facts.hasWords ? [`${wordsStatement(facts)} ${outlierStatement}`] : []),
+  ...(facts.hasWords ? [wordHeadStatement(facts)] : []),
   ...(facts.sidecar?.extractor && hasDates(facts.sidecar.form)
     ? ['Dates were read before redaction. The model was trained on them and may reproduce them.']
     : []),
@@ -129,6 +129,20 @@ export const textStatements = (facts: AdapterFacts): readonly string[] => [
     ? ['The token embeddings were trained, so the weights show which tokens occur in the training texts.']
     : []),
 ];
+
+/** Returns those of an adapter's statements that are true of nearly every model, and so belong only in its card. */
+export function usualStatements(facts: AdapterFacts, memorisation: Memorisation | null): readonly string[] {
+  const [{ kind, privacy }] = facts.provenance.lineage;
+  const isAsExpected = privacy === null ? kind !== 'unknown' : claimOf(facts) !== null;
+  const hasCurrentWords = facts.hasWords && !facts.hasWordPairs && (facts.sidecar?.schema ?? 1) >= 2;
+  return [
+    ...(isAsExpected ? [guaranteeStatement(facts)] : []),
+    ...(memorisation === null || memorisation.verdict === 'memorised'
+      ? []
+      : memorisationStatements(facts, memorisation)),
+    ...(hasCurrentWords ? [wordHeadStatement(facts)] : []),
+  ];
+}
 
 /** States what this model reveals together with another version of it. */
 export function versionsStatement(facts: AdapterFacts): string {

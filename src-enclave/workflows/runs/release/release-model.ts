@@ -1,6 +1,6 @@
 // The one function through which a model leaves this computer: in an export from the command line or the app, or in the files of a new
-// study. It reads the provenance record, refuses test runs and the study office's models, checks for withdrawals, for close versions that
-// have left and for memorisation, and writes the audit entry.
+// study. It reads the provenance record, refuses test runs, the study office's models and those that learned from withdrawn data, checks
+// for close versions that have left and for memorisation, and writes the audit entry.
 
 import { basename, resolve } from 'node:path';
 import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
@@ -20,6 +20,8 @@ import {
   textStatements,
   withdrawalStatements,
   memorisationStatements,
+  usualStatements,
+  type Withdrawals,
 } from './privacy-statements.ts';
 import { historyOf, type LocalRecords } from './withdrawals.ts';
 import { expectMayTake } from '../../../ml/model/adapters/sealed-adapter.ts';
@@ -41,7 +43,9 @@ export type ReleaseRequest = {
 export type Release = {
   /** Null if a base model is released as it was published, without an adapter. */
   readonly adapter: AdapterFacts | null;
-  /** What the user has to know before passing the model on, in plain text. */
+  /** What the card says about this model's risks, in plain text. */
+  readonly risks: readonly string[];
+  /** Those of the risks that most models do not have. */
   readonly warnings: readonly string[];
   readonly card: (content: CardContent) => string;
   /** Writes the audit entry. Call it before any file becomes visible, and keep none of them if it throws. */
@@ -63,7 +67,7 @@ export const auditIdOf = (path: string): string => auditName(basename(folderArou
 
 /**
  * @param deliver Writes the model to its destination. It is not called if the model may not leave.
- * @throws Failure not-permitted, versions-too-close, vault-locked, adapter-invalid, those of the audit log and the stored data, and whatever `deliver` throws.
+ * @throws Failure not-permitted, model-withdrawn, versions-too-close, vault-locked, adapter-invalid, those of the audit log and the stored data, and whatever `deliver` throws.
  */
 export async function releaseModel<Result>(
   request: ReleaseRequest,
@@ -79,13 +83,18 @@ export async function releaseModel<Result>(
     close = [],
     memorisation = null,
   } = subject ?? {};
-  const warnings = adapter && [
-    ...withdrawalStatements(withdrawals),
-    ...closeStatements(close),
-    guaranteeStatement(adapter),
-    ...memorisationStatements(adapter, memorisation),
-    ...textStatements(adapter),
-  ];
+  const risks =
+    adapter === null
+      ? []
+      : [
+          ...withdrawalStatements(withdrawals),
+          ...closeStatements(close),
+          guaranteeStatement(adapter),
+          ...memorisationStatements(adapter, memorisation),
+          ...textStatements(adapter),
+        ];
+  const usual = adapter === null ? [] : usualStatements(adapter, memorisation);
+  const warnings = risks.filter((risk) => !usual.includes(risk));
   const run = auditName(adapter?.provenance.lineage[0].run ?? '');
   const certificate = withdrawals.isChecked ? withdrawals.certificates.at(-1) : undefined;
   let isLogged = false;
@@ -105,7 +114,8 @@ export async function releaseModel<Result>(
       counts: {
         bytes: sizeBytes,
         ...(adapter && run !== '' && { listsWords: Number(listsWords(adapter)) }),
-        ...(close === null && { unchecked: 1 }),
+        ...((close === null || !withdrawals.isChecked) && { unchecked: 1 }),
+        ...(certificate !== undefined && { allowWithdrawn: 1 }),
         ...(records.allowsUnusable && isMarkedUnusable(folder) && { allowUnusable: 1 }),
       },
       hashes: { weights: sha256 },
@@ -114,7 +124,7 @@ export async function releaseModel<Result>(
     if (run !== '') await records.reconcile?.(run);
   };
   const card: Release['card'] = (content) => modelCard(content, { adapter, withdrawals, close, memorisation });
-  const result = await deliver({ adapter, warnings: (warnings ?? []).map(plainText), card, log });
+  const result = await deliver({ adapter, risks: risks.map(plainText), warnings: warnings.map(plainText), card, log });
   if (!isLogged) throw new TypeError('a model was released without its audit entry');
   return result;
 }
@@ -139,6 +149,7 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
     if (close !== null) expectNoWordListConflict(close, remedyFor(adapter));
     else if (hasOtherWordList) expectComparisonWaived(records);
   }
+  expectNoWithdrawals(withdrawals, records);
   // The difference of two text profiles is a projection of the missing texts' tokens.
   const filesWithoutNoise = adapter.filesWithoutNoise.filter((name) => name !== profileFileName || close?.length === 0);
   return {
@@ -147,6 +158,14 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
     close,
     memorisation: await readMemorisation(folder),
   };
+}
+
+/** A check for withdrawals that could not be made has not passed. */
+function expectNoWithdrawals({ certificates, isChecked }: Withdrawals, records: LocalRecords): void {
+  if (!isChecked && !records.allowsUnchecked) throw failureFor('vault-locked', 'withdrawalsNeedVault');
+  const latest = certificates.at(-1);
+  if (!isChecked || latest === undefined || records.allowsWithdrawn) return;
+  throw failureFor('model-withdrawn', 'modelWithdrawn', { certificates: certificates.join(', '), latest });
 }
 
 /** A comparison that could not be made has not passed. */

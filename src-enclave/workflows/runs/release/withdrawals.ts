@@ -33,8 +33,10 @@ export async function storedHistory(
 /** The records of this computer that are consulted and written when a model leaves. */
 export type LocalRecords = {
   readonly log: AuditLog;
-  /** True if the user has decided to pass a word list on although it cannot be compared with earlier ones. */
+  /** True if the user has decided to pass a model on although the stored data is locked, so that it cannot be checked. */
   readonly allowsUnchecked?: boolean;
+  /** True if the user has decided to pass a model on although it learned from data that has since been withdrawn. */
+  readonly allowsWithdrawn?: boolean;
   /** True if the user has decided to export a model although its test showed that it is not usable. */
   readonly allowsUnusable?: boolean;
   /** Reconciles the log with the stored data, if that can be opened. */
