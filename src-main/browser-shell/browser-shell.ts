@@ -61,11 +61,12 @@ export function browserShell({ fork, exportsFolder, downloads, ...modules }: Bro
     chooseInvitation: async () => null,
     chooseTable: async () => null,
     chooseSource: async () => null,
-    chooseSaveFolder: async () => {
-      await mkdir(exportsFolder, { recursive: true, mode: 0o700 });
-      return exportsFolder;
+    chooseSaveFolder: async (use) => {
+      const folder = downloads === undefined || use === 'pads' ? exportsFolder : downloads.folder;
+      await mkdir(folder, { recursive: true, mode: 0o700 });
+      return folder;
     },
-    deliver: (path) => downloads?.offer(path),
+    deliver: (path, onDeleted) => downloads?.offer(path, onDeleted),
     printToPdf: null,
     notify: () => {},
     updater: null,

@@ -1,9 +1,10 @@
 // Sends saved files to the browser as attachments, and saved folders as zip files. The page names a download by a random ticket, never by
-// a path, and a ticket is valid only in the session in which the file was saved.
+// a path, and a ticket is valid only in the session in which the file was saved. A saved file is a plain copy that no withdrawal reaches, so
+// it is deleted after its download.
 
 import { randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { lstat, readdir } from 'node:fs/promises';
+import { lstat, readdir, rm } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { basename, dirname, join, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -12,26 +13,44 @@ import { openAttachment, sendPage, type PlainPage } from './responses.ts';
 
 const missingPage: PlainPage = {
   title: 'This download is not available',
-  sentences: ['The file was moved or deleted, or it was saved in an earlier session. Save it again in Cloister.'],
+  sentences: ['The file has already been downloaded, or it was saved too long ago. Save it again in Cloister.'],
 };
 
-export class Downloads {
-  readonly #paths = new Map<string, string>();
+/** A file that no page has downloaded is deleted after this time. */
+const maxWaitMs = 3_600_000;
 
-  /** Returns the ticket with which the page can download a saved file or folder. */
-  offer(path: string): string {
+type Offer = { readonly path: string; readonly expiry: NodeJS.Timeout; readonly onDeleted: () => void };
+
+export class Downloads {
+  /** Holds the files until they are downloaded. It is created on demand. */
+  readonly folder: string;
+  readonly #offers = new Map<string, Offer>();
+
+  constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  /** Returns the ticket with which the page can download a saved file or folder once. */
+  offer(path: string, onDeleted = (): void => {}): string {
     const ticket = randomBytes(24).toString('base64url');
-    this.#paths.set(ticket, path);
+    const expiry = setTimeout(() => void this.#delete(ticket), maxWaitMs).unref();
+    this.#offers.set(ticket, { path, expiry, onDeleted });
     return ticket;
   }
 
-  /** Invalidates all tickets. The files are kept. */
-  clear(): void {
-    this.#paths.clear();
+  /** Invalidates all tickets, and deletes their files. */
+  async clear(): Promise<void> {
+    await Promise.all([...this.#offers.keys()].map((ticket) => this.#delete(ticket)));
   }
 
+  /** Deletes what an earlier launch has left. Call it only if no other process is using the data folder. */
+  async removeLeftovers(): Promise<void> {
+    await rm(this.folder, { recursive: true, force: true });
+  }
+
+  /** An interrupted download keeps its ticket, so that the browser can try again. */
   async send(ticket: string, response: ServerResponse): Promise<void> {
-    const path = this.#paths.get(ticket);
+    const path = this.#offers.get(ticket)?.path;
     // Symbolic links are never followed, because the enclave could use one to expose a file outside its confinement.
     const found = path === undefined ? null : await lstat(path).catch(() => null);
     if (path !== undefined && found?.isFile() === true) {
@@ -39,6 +58,17 @@ export class Downloads {
       await pipeline(createReadStream(path), response);
     } else if (path !== undefined && found?.isDirectory() === true) await sendZip(path, response);
     else sendPage(response, 404, missingPage);
+    await this.#delete(ticket);
+  }
+
+  async #delete(ticket: string): Promise<void> {
+    const offer = this.#offers.get(ticket);
+    if (offer === undefined) return;
+    this.#offers.delete(ticket);
+    clearTimeout(offer.expiry);
+    offer.onDeleted();
+    // Anything that cannot be deleted now is retried at the next launch.
+    await rm(offer.path, { recursive: true, force: true }).catch(() => {});
   }
 }
 

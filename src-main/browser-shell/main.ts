@@ -32,7 +32,7 @@ function sentenceOf(error: unknown, port: number): string {
   return 'Cloister could not start because part of the installation is missing or damaged. CL-APP-001';
 }
 
-/** Reports in the terminal if the data folder cannot be used. Otherwise, deletes uploads left over from an earlier launch. */
+/** Reports in the terminal if the data folder cannot be used. Otherwise, deletes files left over from an earlier launch. */
 async function checkDataFolder(services: AppServices, server: BrowserServer): Promise<void> {
   const reply = await services.dispatch('runs.list', undefined);
   // Anything that cannot be deleted now is retried at the next launch.
@@ -81,7 +81,7 @@ async function start({ port, isOpening }: ShellOptions): Promise<void> {
   const root = resolve(dataRoot(process.env, process.platform, homedir()));
   const folders = dataFolders(root);
   const { rendererFolder, ...modules } = productFiles(import.meta.filename);
-  const downloads = new Downloads();
+  const downloads = new Downloads(join(folders.exports, 'outgoing'));
   const shell = browserShell({ fork: nodeFork, ...modules, exportsFolder: folders.exports, downloads });
   const services = await openAppServices({ shell, dataRoot: root });
   const uploads = { folder: join(folders.downloads, 'uploads') };

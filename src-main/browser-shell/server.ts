@@ -8,7 +8,7 @@ import type { AppServices } from '../services/app-services.ts';
 import { readStaticFile } from '../static-files.ts';
 import { answer, sendJson, sendPage, type PlainPage } from './responses.ts';
 import { SessionAuth } from './session-login.ts';
-import { Downloads } from './downloads.ts';
+import type { Downloads } from './downloads.ts';
 import { EventStreams, type EventStreamLimits } from './event-streams.ts';
 import { pathOf, refusalOf } from './guard.ts';
 import { readJson } from './read-json.ts';
@@ -23,7 +23,7 @@ export type BrowserServerOptions = {
   readonly rendererFolder: string;
   readonly uploads: UploadsOptions;
   /** The saved files that the page may download. Pass the same object to `browserShell`. */
-  readonly downloads?: Downloads;
+  readonly downloads: Downloads;
   /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   readonly eventStreamLimits?: EventStreamLimits;
@@ -36,7 +36,7 @@ export type BrowserServer = {
   readonly origin: string;
   /** Returns a new single-use sign-in link and invalidates the previous one. */
   readonly newLink: () => string;
-  /** Deletes uploads left over from earlier launches. Call it only if no other process is using the data folder. */
+  /** Deletes uploads and saved files left over from earlier launches. Call it only if no other process is using the data folder. */
   readonly removeLeftovers: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
@@ -79,7 +79,7 @@ class BrowserRequests {
     this.#door = new SessionAuth(port);
     this.#streams = new EventStreams(options.services, options.eventStreamLimits);
     this.#uploads = new Uploads(options.uploads);
-    this.#downloads = options.downloads ?? new Downloads();
+    this.#downloads = options.downloads;
     this.#dispatchUpload = createUploadDispatch(this.#uploads, options.services);
   }
 
@@ -89,11 +89,13 @@ class BrowserRequests {
 
   async removeLeftovers(): Promise<void> {
     await this.#uploads.removeLeftovers();
+    await this.#downloads.removeLeftovers();
   }
 
   async close(): Promise<void> {
     this.#streams.close();
     await this.#uploads.close();
+    await this.#downloads.clear();
   }
 
   async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -120,7 +122,7 @@ class BrowserRequests {
     }
     // The open event streams and the download tickets belong to the previous session, which has just ended.
     this.#streams.endAll();
-    this.#downloads.clear();
+    void this.#downloads.clear();
     answer(response, 303, { location: '/', 'set-cookie': cookie });
   }
 

@@ -28,7 +28,10 @@ export function systemSecrets(storage: SafeStorage, platform: string): Shell['se
   const encrypt = async (text: string): Promise<Buffer | null> => {
     const isAvailable = (await storage.isAsyncEncryptionAvailable?.()) ?? storage.isEncryptionAvailable?.() ?? false;
     if (!isAvailable) return null;
-    const bytes = (await storage.encryptStringAsync?.(text)) ?? storage.encryptString?.(text) ?? null;
+    // The asynchronous API is "available" even without a key, and then rejects (Electron, electron_api_safe_storage.cc).
+    const bytes = storage.encryptStringAsync
+      ? await storage.encryptStringAsync(text).catch(() => null)
+      : (storage.encryptString?.(text) ?? null);
     const isOpen = platform === 'linux' && bytes?.subarray(0, knownKeyMark.length).toString('latin1') === knownKeyMark;
     return isOpen ? null : bytes;
   };

@@ -143,7 +143,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
   const predictions = new Predictions({
     models: supervisor.client.models,
     tickets,
-    deliver: (folder, saved) => deliverSaved(shell, folder, saved),
+    deliver: (folder, saved, onDeleted) => deliverSaved(shell, folder, saved, onDeleted),
     describe: (error) => describe(error, 'models.predict'),
     onChanged: (state) => emit('models.predictionChanged', state),
   });

@@ -22,7 +22,7 @@ type Order = (FileOrder & { readonly folder: string }) | RestRequest;
 type PredictionsOptions = {
   readonly models: Pick<Client<EnclaveContract>['models'], 'predict' | 'predictRest'>;
   readonly tickets: Tickets;
-  readonly deliver: (folder: string, saved: Saved) => Saved;
+  readonly deliver: (folder: string, saved: Saved, onDeleted: () => void) => Saved;
   readonly describe: (error: unknown) => FailureRecord;
   readonly onChanged: (state: PredictionState) => void;
 };
@@ -76,8 +76,15 @@ export class Predictions {
       const answered = await models.predict({ ...asked, path });
       // An uploaded copy is no longer needed.
       if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
-      return { ...answered, saved: deliver(order.folder, answered.saved) };
+      const saved: Saved = deliver(order.folder, answered.saved, () => this.#endDownload(saved));
+      return { ...answered, saved };
     });
+  }
+
+  /** Stops offering a file that the browser shell has deleted, unless a later file has replaced it. */
+  #endDownload(saved: Saved): void {
+    const result = this.#state?.result;
+    if (result?.saved === saved) this.#change({ result: { ...result, saved: { ...saved, download: undefined } } });
   }
 
   async #work(order: Order): Promise<void> {

@@ -32,10 +32,16 @@ export type Shell = {
   readonly chooseTable: () => Promise<string | null>;
   /** Asks the user for the file or folder to import a dataset from. */
   readonly chooseSource: (kind: 'file' | 'folder') => Promise<string | null>;
-  /** Asks the user for a folder to save in, and returns null if the user cancels. The browser shell returns the app's exports folder. */
-  readonly chooseSaveFolder: () => Promise<string | null>;
-  /** Hands a saved file or folder to the user. Electron shows it in its folder, and the browser shell returns a ticket to download it. */
-  readonly deliver: (path: string) => string | undefined;
+  /**
+   * Asks the user for a folder to save in, and returns null if the user cancels. The browser shell returns one of its own.
+   * Pad books are never downloaded, so they stay there.
+   */
+  readonly chooseSaveFolder: (use?: 'pads') => Promise<string | null>;
+  /**
+   * Hands a saved file or folder to the user. Electron shows it in its folder, and the browser shell returns a ticket to download it.
+   * @param onDeleted Called when that ticket is no longer valid.
+   */
+  readonly deliver: (path: string, onDeleted?: () => void) => string | undefined;
   /** Prints an HTML page to a PDF file. Null if the shell cannot print. */
   readonly printToPdf: ((html: string, path: string) => Promise<void>) | null;
   /** Returns true if the app's window has focus, which makes a system notification redundant. Absent if the shell cannot tell. */

@@ -5,6 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ConsoleMessage, Page } from '@playwright/test';
+import { Downloads } from '../../src-main/browser-shell/downloads.ts';
 import { startBrowserServer } from '../../src-main/browser-shell/server.ts';
 import type { SettingsChange } from '../../src-main/contract/index.ts';
 import type { AppServices } from '../../src-main/services/app-services.ts';
@@ -33,6 +34,7 @@ export async function openStage(): Promise<Stage> {
     },
     rendererFolder: join(import.meta.dirname, '../../dist/renderer'),
     uploads: { folder: uploads },
+    downloads: new Downloads(join(uploads, 'outgoing')),
     port: 0,
   });
   return {

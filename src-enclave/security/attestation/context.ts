@@ -60,6 +60,8 @@ export type Policy = {
   readonly allowVlek?: boolean;
   readonly allowVmpl?: readonly number[];
   readonly minTcb?: TcbParts;
+  /** The bits that an AMD report must have in its vectors of mitigations. */
+  readonly minMitigations?: { readonly launch?: number | undefined; readonly current?: number | undefined };
   readonly requireAliasCheck?: boolean;
   readonly measurement?: readonly string[];
   readonly chipId?: readonly string[];

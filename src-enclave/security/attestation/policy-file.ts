@@ -45,6 +45,10 @@ export const acceptSchema = z.strictObject({
       ucode: svn.optional(),
     })
     .optional(),
+  minMitigations: z
+    .strictObject({ launch: z.int().nonnegative(), current: z.int().nonnegative() })
+    .partial()
+    .optional(),
   requireAliasCheck: z.boolean().optional(),
   measurement: hexList.optional(),
   chipId: hexList.optional(),

@@ -54,7 +54,7 @@ export function padCalls({ shell, dataRoot, onOutput }: Surroundings, find: (id:
       if (!hospitals.every((hospital) => invited.has(hospital))) throw failureFor('option-invalid', 'padNotNeeded');
       const ownShelf = isOwn ? dataFolders(dataRoot).pads : undefined;
       const servesHere = record.serving !== null;
-      const target = (servesHere ? ownShelf : undefined) ?? (await shell.chooseSaveFolder());
+      const target = (servesHere ? ownShelf : undefined) ?? (await shell.chooseSaveFolder('pads'));
       if (target === null) return null;
       return await save({
         kind: 'make-pads',
@@ -71,7 +71,7 @@ export function padCalls({ shell, dataRoot, onOutput }: Surroundings, find: (id:
       if (record.serving !== null) throw failureFor('option-invalid', 'padsNeededByServer');
       if (!(await booksOf({ folder, record })).some(({ state }) => state === 'here'))
         throw failureFor('option-invalid', 'padsNotCreated');
-      const target = await shell.chooseSaveFolder();
+      const target = await shell.chooseSaveFolder('pads');
       return target === null ? null : await save({ kind: 'move-pads', folder, target });
     },
   };

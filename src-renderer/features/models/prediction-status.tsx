@@ -76,7 +76,7 @@ function Predicted({ summary, saved }: NonNullable<PredictionState['result']>): 
       {saved.download === undefined ? null : (
         <div>
           <Button icon="download" onPress={() => downloadSaved(saved)}>
-            {t('results.cases.downloadAgain')}
+            {t('results.cases.download')}
           </Button>
         </div>
       )}

@@ -119,6 +119,6 @@ export const results: Texts<typeof english> = {
     found: 'Richtig positiv',
     foundOf: '{{right}} von {{truly}}',
     saved: 'Gespeichert als {{file}} in {{folder}}.',
-    downloadAgain: 'Erneut herunterladen',
+    download: 'Herunterladen',
   },
 };

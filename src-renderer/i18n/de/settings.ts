@@ -150,7 +150,7 @@ export const settings: Texts<typeof english> = {
     sheetText:
       'Das Wiederherstellungsblatt ist eine druckbare Seite mit einem Code, der die Daten entsperrt. Ein neues Blatt macht das vorige ungültig.',
     sheetSaved:
-      'Gespeichert als {{file}} in {{folder}}. Drucken Sie das Blatt, verwahren Sie es sicher und löschen Sie die Datei und jede heruntergeladene Kopie.',
+      'Gespeichert als {{file}} in {{folder}}. Drucken Sie das Blatt, verwahren Sie es sicher und löschen Sie die Datei.',
     change: 'Passphrase ändern …',
     set: 'Stattdessen Passphrase verwenden …',
     current: 'Bisherige Passphrase',

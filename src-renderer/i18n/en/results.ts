@@ -113,6 +113,6 @@ export const results = defineTexts({
     found: 'True positives',
     foundOf: '{{right}} of {{truly}}',
     saved: 'Saved as {{file}} in {{folder}}.',
-    downloadAgain: 'Download again',
+    download: 'Download',
   },
 });

@@ -141,8 +141,7 @@ export const settings = defineTexts({
     sheet: 'Save recovery sheet…',
     sheetText:
       'A recovery sheet is a printable page with a code that unlocks the data. A new sheet invalidates the previous one.',
-    sheetSaved:
-      'Saved as {{file}} in {{folder}}. Print the sheet, store it safely, and delete the file and any downloaded copy.',
+    sheetSaved: 'Saved as {{file}} in {{folder}}. Print the sheet, store it safely, and delete the file.',
     change: 'Change passphrase…',
     set: 'Use a passphrase instead…',
     current: 'Current passphrase',

@@ -15,6 +15,7 @@ import {
 import { startBrowserShell } from '../../support/browser-shell.ts';
 import { launchElectronApp, type ElectronApp } from '../../support/electron-app.ts';
 import { chromiumLaunch } from '../chromium.ts';
+import { storeDownload } from './received.ts';
 import { fixArithmetic } from '../../support/fixed-arithmetic.ts';
 
 export const isElectron = process.env['CLOISTER_E2E'] === 'electron';
@@ -30,7 +31,7 @@ export type RunningApp = {
   readonly electron: ElectronApp | null;
   /** Presses something that asks for a file or folder, and answers with this one. */
   readonly pick: (path: string, press: () => Promise<void>) => Promise<void>;
-  /** Presses something that saves, and returns where it saves: `folder` in Electron, which asks, and the browser shell's own folder. */
+  /** Presses something that saves, and returns `folder`. Electron is told to save there, and a browser's download is stored there. */
   readonly saveTo: (folder: string, press: () => Promise<void>) => Promise<string>;
   /** Ends the app as a person would, and starts it again on the same data. */
   readonly relaunch: () => Promise<void>;
@@ -174,8 +175,12 @@ export async function withApp(work: (app: RunningApp) => Promise<void>, options:
         api,
         pick: (path, press) => shell.pick(path, press),
         saveTo: async (folder, press) => {
-          await (isElectron ? shell.pick(folder, press) : press());
-          return isElectron ? folder : join(home, 'exports');
+          if (isElectron) await shell.pick(folder, press);
+          else {
+            const [download] = await Promise.all([shell.page.waitForEvent('download', { timeout: 0 }), press()]);
+            await storeDownload(download, folder);
+          }
+          return folder;
         },
         relaunch: async () => {
           await shell.end();

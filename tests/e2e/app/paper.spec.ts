@@ -1,6 +1,6 @@
 // The report for a journal of a real run: typed text survives a crash of the enclave and a restart, and reaches the exported files.
 
-import { readdir, readFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { simulationChoiceSchema } from '../../../src-main/contract/index.ts';
 import { enclavePid, expect, test, withApp } from './app-fixture.ts';
@@ -29,18 +29,15 @@ test('a report is written, survives a crash and is exported', { tag: '@release' 
       await app.relaunch();
       await open();
       await expect(abstract()).toHaveValue('<b>Before</b> & after');
-      const target = app.electron === null ? join(app.home, 'exports') : app.home;
       const exported = async (button: string, name: string): Promise<string> => {
-        const save = () => press(button);
-        if (app.electron === null) await Promise.all([app.page.waitForEvent('download'), save()]);
-        else await app.pick(target, save);
+        const target = await app.saveTo(await mkdtemp(join(app.home, 'saved-')), () => press(button));
         await expect.poll(() => readdir(join(target, name)).catch(() => [])).toContain('SIMULATED-figure-2-curves.svg');
         return join(target, name);
       };
       await app.page.getByRole('textbox', { name: 'Title' }).fill('Effusion');
       const word = await exported('Export Word file', 'SIMULATED-report-effusion');
       expect((await readFile(join(word, 'SIMULATED-report.docx'))).includes('word/document.xml')).toBe(true);
-      const html = await exported('Export HTML', 'SIMULATED-report-effusion-2');
+      const html = await exported('Export HTML', 'SIMULATED-report-effusion');
       expect(await readFile(join(html, 'SIMULATED-report.html'), 'utf8')).toContain(
         '&lt;b&gt;Before&lt;/b&gt; &amp; after',
       );

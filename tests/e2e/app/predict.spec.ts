@@ -37,7 +37,7 @@ test(
         await expect(page.getByText('Correct label column')).toHaveCount(0);
 
         const start = async (): Promise<void> => await press('Predict for new.csv');
-        const target = await app.saveTo(folder, start);
+        const target = app.saveTo(folder, start);
         await expect.poll(done, { intervals: [20] }).toBeGreaterThan(0);
         await press('Stop');
         await expect(page.getByText('The predictions for new.csv are incomplete.')).toBeVisible();
@@ -49,7 +49,7 @@ test(
         await press('Resume');
 
         await expect(page.getByText('Made predictions for 12,000 of 12,000 rows.')).toBeVisible({ timeout: 120_000 });
-        const saved = join(target, 'answers-new.csv');
+        const saved = join(await target, 'answers-new.csv');
         const lines = parse<Record<string, string>>(await readFile(saved), { bom: true, columns: true });
         expect(lines.map((line) => line['id'])).toEqual(ids);
       },

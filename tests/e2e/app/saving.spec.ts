@@ -1,6 +1,6 @@
 // What the app saves reaches the user: the browser downloads it, and Electron shows it in its folder.
 
-import { readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { simulationChoiceSchema } from '../../../src-main/contract/index.ts';
 import { expect, test, withApp, type RunningApp } from './app-fixture.ts';
@@ -45,9 +45,9 @@ test(
         const predictions = await received(app, press('Predict for new.csv'));
         expect(predictions.name).toBe('answers-new.csv');
         if (app.electron !== null) return;
-        expect(predictions.content).toEqual(await readFile(join(app.home, 'exports', predictions.name)));
-        await page.reload();
-        expect(await received(app, press('Download again'))).toEqual(predictions);
+        expect(predictions.content?.toString()).toContain('label');
+        await expect.poll(() => readdir(join(app.home, 'exports', 'outgoing'))).toEqual([]);
+        await expect(page.getByRole('button', { name: 'Download' })).toBeHidden();
       },
       { prepare: addTinyModel },
     );

@@ -64,16 +64,16 @@ test('two clicks lead from a test run to predictions for the unlabelled letters'
       expect(again.map(({ label }) => label)).not.toEqual(lines.map(({ label }) => label));
       expect(again[0]).not.toHaveProperty('permitted use');
 
-      await mkdir(join(home, 'exports'), { recursive: true });
+      await mkdir(join(home, 'saved'), { recursive: true });
       await press('Export model…');
       const save = async () =>
         await page
           .getByRole('dialog')
           .getByRole('button', { name: /^Export/ })
           .click();
-      await app.saveTo(join(home, 'exports'), save);
+      await app.saveTo(join(home, 'saved'), save);
       await expect(page.getByText('The exported model was reloaded').first()).toBeVisible({ timeout: 60_000 });
-      const decision = await readFile(join(home, 'exports', `minilm-notes-${id}`, 'decision.json'), 'utf8');
+      const decision = await readFile(join(home, 'saved', `minilm-notes-${id}`, 'decision.json'), 'utf8');
       expect(JSON.parse(decision)).toMatchObject({ finding: { threshold: 0.99 } });
       expect(JSON.stringify(await api.audit.entries({ before: null, most: 50 }))).toMatch(
         /trial\.kept[^]*predictions\.exported/,

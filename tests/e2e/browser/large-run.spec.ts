@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { nodeFork } from '../../../src-enclave/workflows/host/node-fork.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
+import { Downloads } from '../../../src-main/browser-shell/downloads.ts';
 import { startBrowserServer } from '../../../src-main/browser-shell/server.ts';
 import { openAppServices } from '../../../src-main/services/app-services.ts';
 
@@ -24,6 +25,7 @@ test('500 rounds and 50 hospitals keep the window responsive', { tag: '@release'
     services,
     rendererFolder: join(import.meta.dirname, '../../../dist/renderer'),
     uploads: { folder: join(home, 'uploads') },
+    downloads: new Downloads(join(home, 'outgoing')),
     port: 0,
   });
   try {

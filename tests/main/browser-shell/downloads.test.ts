@@ -1,6 +1,6 @@
 // Saved files reach the signed-in browser as attachments, by ticket only.
 
-import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { expect, test, vi } from 'vitest';
@@ -8,17 +8,18 @@ import { fromBufferPromise } from 'yauzl';
 import { Downloads } from '../../../src-main/browser-shell/downloads.ts';
 import { deliverSaved } from '../../../src-main/services/deliver-saved.ts';
 import { send, startTestServer } from './test-server.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { canLinkFiles, canNameFile } from '../../support/capabilities.ts';
 
 async function start() {
-  const downloads = new Downloads();
+  const downloads = new Downloads(temporaryFolder());
   const server = await startTestServer({ downloads });
   const page = await server.signIn();
   const offer = (name: string): string => `/download/${downloads.offer(join(server.folder, name))}`;
   return { ...server, page, offer };
 }
 
-test('a file is sent as an attachment under its encoded name, can be sent again, and is kept', async () => {
+test('a file is sent as an attachment under its encoded name, and is then deleted', async () => {
   const { folder, page, offer } = await start();
   const name = "St. Mary's Süd;100%.html";
   writeFileSync(join(folder, name), '<p>ä</p>');
@@ -34,7 +35,29 @@ test('a file is sent as an attachment under its encoded name, can be sent again,
       'x-content-type-options': 'nosniff',
     },
   });
-  expect((await page.send({ path })).text).toBe(readFileSync(join(folder, name), 'utf8'));
+  await expect.poll(() => existsSync(join(folder, name))).toBe(false);
+  expect((await page.send({ path })).status).toBe(404);
+});
+
+test('a file that nobody downloads is deleted after an hour, with the session, or at the next launch', async () => {
+  const downloads = new Downloads(temporaryFolder());
+  const saved = (name: string): string => {
+    writeFileSync(join(downloads.folder, name), 'letters');
+    return join(downloads.folder, name);
+  };
+  const [late, unwanted, left] = [saved('late.csv'), saved('unwanted.csv'), saved('left.csv')];
+  const onDeleted = vi.fn<() => void>();
+  vi.useFakeTimers();
+  downloads.offer(late, onDeleted);
+  vi.advanceTimersByTime(3_600_000);
+  vi.useRealTimers();
+  await expect.poll(() => existsSync(late)).toBe(false);
+  expect(onDeleted).toHaveBeenCalledOnce();
+  downloads.offer(unwanted);
+  await downloads.clear();
+  expect([unwanted, left].map((path) => existsSync(path))).toEqual([false, true]);
+  await downloads.removeLeftovers();
+  expect(existsSync(left)).toBe(false);
 });
 
 test.runIf(canNameFile('"\r\n'))('quotes and line breaks in a name do not reach the header', async () => {
@@ -56,6 +79,7 @@ test('a folder is sent as one zip file with everything in it', async () => {
   const found: Record<string, string> = {};
   for await (const entry of zip.eachEntry()) found[entry.fileName] = await text(await zip.openReadStreamPromise(entry));
   expect(found).toEqual({ ...files, 'pilot/': '', 'pilot/süd/': '' });
+  await expect.poll(() => existsSync(join(folder, 'pilot'))).toBe(false);
 });
 
 test('a ticket works only for the session that saved the file, and only from its own page', async () => {
@@ -64,7 +88,6 @@ test('a ticket works only for the session that saved the file, and only from its
   expect((await send(port, { path })).status).toBe(401);
   expect((await page.send({ path, headers: { 'sec-fetch-site': 'cross-site' } })).status).toBe(403);
   expect((await page.send({ path, method: 'POST' })).status).toBe(405);
-  expect((await page.send({ path })).status).toBe(200);
   const next = await signIn();
   expect((await page.send({ path })).status).toBe(401);
   expect((await next.send({ path })).status).toBe(404);
@@ -88,5 +111,5 @@ test('only an entry of the save folder is handed to the shell', () => {
     deliverSaved({ deliver }, 'exports', { folderName: 'exports', fileName, checkedAccuracy: null });
   for (const name of ['', '.', '..', '../vault', '/vault']) expect(() => named(name)).toThrow(TypeError);
   expect(named('report.html').download).toBe('ticket');
-  expect(deliver.mock.calls).toEqual([[join('exports', 'report.html')]]);
+  expect(deliver.mock.calls).toEqual([[join('exports', 'report.html'), undefined]]);
 });

@@ -6,6 +6,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
+import { Downloads } from '../../../src-main/browser-shell/downloads.ts';
 import { startBrowserServer, type BrowserServerOptions } from '../../../src-main/browser-shell/server.ts';
 import { appDouble, emptyState } from '../../support/screens/app-double.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -62,6 +63,7 @@ export async function startTestServer(options: Partial<BrowserServerOptions> = {
     services: double.services,
     rendererFolder,
     uploads: { folder: uploadsFolder },
+    downloads: new Downloads(join(folder, 'outgoing')),
     port: 0,
     ...options,
   });

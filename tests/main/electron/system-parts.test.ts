@@ -48,7 +48,9 @@ describe('the system’s keystore', () => {
 
   it('does not count as encryption if it fails or is missing', async () => {
     const broken = { ...later('v11'), encryptStringAsync: () => Promise.reject(new Error('locked')) };
-    expect(await systemSecrets(broken, 'linux').isEncrypted()).toBe(false);
+    const secrets = systemSecrets(broken, 'darwin');
+    expect(await secrets.isEncrypted()).toBe(false);
+    expect(await secrets.reveal(await secrets.protect('hf_token'))).toBe('hf_token');
     expect(await systemSecrets({}, 'linux').isEncrypted()).toBe(false);
   });
 });

@@ -108,3 +108,12 @@ it('refuses a guest with a service TD unless the policy lists that TD', () => {
   const alone = makeQuote({ later: { firmware: [5, 0, 9] } });
   expect(judgeQuoteOf({}, { at: '2026-12-01' }, alone).facts).toMatchObject({ mrServiceTd: '00'.repeat(48) });
 });
+
+it.each([729, 829])('reads an extended report, and checks its service TD at byte %i too', (offset) => {
+  const judged = (extension: Uint8Array, policy: Policy = {}) =>
+    codeOf(() => judgeQuoteOf(policy, { at: '2026-12-01' }, makeQuote({ later: { firmware: [5, 0, 9] }, extension })));
+  const bound = new Uint8Array(237).fill(0x38, offset - 648, offset - 600);
+  expect(judged(new Uint8Array(237))).toBeNull();
+  expect(judged(bound)).toBe('service-td-not-allowed');
+  expect(judged(bound, { mrServiceTd: ['38'.repeat(48)] })).toBeNull();
+});

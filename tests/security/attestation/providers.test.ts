@@ -39,6 +39,21 @@ describe('a report whose host masks the chip ID', () => {
   });
 });
 
+it('requires each mitigation that the policy names, at launch and now', () => {
+  const judging =
+    (minMitigations: Required<Policy>['minMitigations'], report = makeReport({ mitigations: [5n, 7n] })) =>
+    () =>
+      verifySnp(
+        new Uint8Array(report),
+        { ...chip, vlek: null },
+        { roots: [chip.root], atMs, binding: {}, policy: { minMitigations } },
+      );
+  expect(judging({ launch: 4, current: 3 })).not.toThrow();
+  for (const required of [{ launch: 2 }, { current: 8 }])
+    expect(judging(required)).toThrow(refusal('tcb-below-minimum'));
+  expect(judging({ current: 1 }, makeReport())).toThrow(refusal('tcb-below-minimum'));
+});
+
 describe('the virtual TPM of Azure', () => {
   const key = generateKeyPairSync('rsa', { modulusLength: 2048 });
   const runtime = Buffer.from(

@@ -43,13 +43,20 @@ type Guest = {
   readonly startedWith?: readonly number[];
   /** Of TDX 1.5: the firmware of this moment and the hash of the enclaves that serve the guest. */
   readonly later?: { readonly firmware: readonly number[]; readonly serviceTd?: Uint8Array };
+  /** The further 237 bytes of an extended TDX 1.5 report. */
+  readonly extension?: Uint8Array;
 };
 
-export function makeQuote({ attributes = '0000001000000000', startedWith = [5, 0, 9], later }: Guest = {}): Uint8Array {
+export function makeQuote({
+  attributes = '0000001000000000',
+  startedWith = [5, 0, 9],
+  later,
+  extension,
+}: Guest = {}): Uint8Array {
   const report = Buffer.alloc(584);
   report.set(startedWith);
   Buffer.from(attributes, 'hex').copy(report, 120);
-  const tail = Buffer.alloc(64);
+  const tail = Buffer.concat([Buffer.alloc(64), extension ?? Buffer.alloc(0)]);
   tail.set(later?.firmware ?? []);
   tail.set(later?.serviceTd ?? [], 16);
   const signedPart = Buffer.concat([
@@ -59,7 +66,7 @@ export function makeQuote({ attributes = '0000001000000000', startedWith = [5, 0
     Buffer.alloc(4),
     Buffer.from('939a7233f79c4ca9940a0db3957f0607', 'hex'),
     Buffer.alloc(20),
-    ...(later ? [littleEndian(3, 2), littleEndian(648, 4), report, tail] : [report]),
+    ...(later ? [littleEndian(extension ? 4 : 3, 2), littleEndian(584 + tail.length, 4), report, tail] : [report]),
   ]);
   const attestation = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const { x = '', y = '' } = attestation.publicKey.export({ format: 'jwk' });

@@ -30,9 +30,20 @@ export const chip = {
   crl: makeRevocationList(ark),
 };
 
-type Fields = { readonly vmpl?: number; readonly chipId?: Uint8Array; readonly reportData?: Uint8Array };
+type Fields = {
+  /** The vectors at launch and now, which make it a report of version 5. */
+  readonly mitigations?: readonly [bigint, bigint];
+  readonly vmpl?: number;
+  readonly chipId?: Uint8Array;
+  readonly reportData?: Uint8Array;
+};
 
-export function makeReport({ vmpl = 0, chipId: named = chipId, reportData = new Uint8Array(64) }: Fields = {}): Buffer {
+export function makeReport({
+  vmpl = 0,
+  chipId: named = chipId,
+  reportData = new Uint8Array(64),
+  mitigations,
+}: Fields = {}): Buffer {
   const report = Buffer.alloc(1184);
   report.writeUInt32LE(3, 0);
   // Of the guest's policy: SMT, and the bit that is always one.
@@ -44,6 +55,10 @@ export function makeReport({ vmpl = 0, chipId: named = chipId, reportData = new 
   report.set(named, 0x1a0);
   for (const at of [0x38, 0x180, 0x1e0, 0x1f0])
     report.set([firmware.bl, 0, 0, 0, 0, 0, firmware.snp, firmware.ucode], at);
+  if (mitigations) {
+    report.writeUInt32LE(5);
+    report.set(new Uint8Array(BigUint64Array.from(mitigations).buffer), 0x1f8);
+  }
   const signature = sign('sha384', report.subarray(0, 0x2a0), { key: vcek.key, dsaEncoding: 'ieee-p1363' });
   report.set(Buffer.from(signature.subarray(0, 48)).reverse(), 0x2a0);
   report.set(Buffer.from(signature.subarray(48)).reverse(), 0x2a0 + 72);

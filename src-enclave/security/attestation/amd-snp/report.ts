@@ -15,6 +15,8 @@ export type SnpReport = {
   readonly reportedTcb: Uint8Array;
   readonly committedTcb: Uint8Array;
   readonly launchTcb: Uint8Array;
+  /** The bit vectors of the mitigations that were applied at the guest's launch, and now. Reports before version 5 state none. */
+  readonly mitigations: { readonly launch: bigint; readonly current: bigint };
   readonly chipId: Uint8Array;
   readonly signed: Uint8Array;
   /** The ECDSA signature as r ‖ s, big-endian, 48 bytes each. */
@@ -38,6 +40,7 @@ export function readSnpReport(bytes: Uint8Array): SnpReport {
   const at = (start: number, length: number): Uint8Array => bytes.subarray(start, start + length);
   const u32 = (start: number): number => new Bytes(at(start, 4)).u32();
   const version = u32(0);
+  const vector = (start: number): bigint => (version < 5 ? 0n : Buffer.from(at(start, 8)).readBigUInt64LE());
   const keyNumber = (u32(0x48) >> 2) & 7;
   if (version < 2 || version > 5 || u32(0x34) !== 1 || keyNumber > 1)
     throw new TypeError('the SEV-SNP report has an unsupported version, signature algorithm or signing key');
@@ -56,6 +59,7 @@ export function readSnpReport(bytes: Uint8Array): SnpReport {
     chipId: at(0x1a0, 64),
     committedTcb: at(0x1e0, 8),
     launchTcb: at(0x1f0, 8),
+    mitigations: { launch: vector(0x1f8), current: vector(0x200) },
     signed: at(0, signedBytes),
     // If r or s is too large, the signature is invalid. Zeros take its place, so that verification fails.
     signature: r === null || s === null ? new Uint8Array(2 * numberBytes) : new Uint8Array([...r, ...s]),

@@ -104,6 +104,11 @@ export function judgeReport(
   const { minTcb } = policy;
   const versions = [report.reportedTcb, report.committedTcb, report.launchTcb].map((tcb) => tcbOf(tcb, key.product));
   permit(minTcb === undefined || versions.every((tcb) => reachesTcb(tcb, minTcb)), 'tcb-below-minimum');
+  // Each bit stands for one mitigation, so a larger number is not enough (go-sev-guest, `MinimumLaunchMitigationVector`).
+  for (const time of ['launch', 'current'] as const) {
+    const required = BigInt(policy.minMitigations?.[time] ?? 0);
+    permit((report.mitigations[time] & required) === required, 'tcb-below-minimum');
+  }
   if (minTcb === undefined) checks.notChecked('firmware');
   else checks.proved('firmware');
   checks.begin('settings');

@@ -22,7 +22,7 @@ export type SgxReport = {
   readonly reportData: Uint8Array;
 };
 
-/** The report of a TDX guest, 584 bytes (1.0) or 648 (1.5). */
+/** The report of a TDX guest, 584 bytes (1.0), 648 (1.5) or 885 (1.5, extended). */
 export type TdReport = {
   readonly bytes: Uint8Array;
   readonly teeTcbSvn: Uint8Array;
@@ -41,6 +41,8 @@ export type TdReport = {
     readonly teeTcbSvn: Uint8Array;
     /** The hash of the service TDs bound to this guest, which may migrate it to another machine. All zeros if there are none. */
     readonly mrServiceTd: Uint8Array;
+    /** The hashes of the service TD at the guest's launch and now. Only an extended report has them. */
+    readonly furtherServiceTds: readonly Uint8Array[];
   } | null;
 };
 
@@ -91,9 +93,23 @@ function readTdReport(bytes: Uint8Array): TdReport {
     mrTd: at(136, 184),
     rtmrs: [at(328, 376), at(376, 424), at(424, 472), at(472, 520)],
     reportData: at(520, 584),
-    later: bytes.length < 648 ? null : { teeTcbSvn: at(584, 600), mrServiceTd: at(600, 648) },
+    later:
+      bytes.length < 648
+        ? null
+        : {
+            teeTcbSvn: at(584, 600),
+            mrServiceTd: at(600, 648),
+            furtherServiceTds: bytes.length < 885 ? [] : [at(729, 777), at(829, 877)],
+          },
   };
 }
+
+/** The size of each body type: TDX 1.0, TDX 1.5, and `sgx_report2_body_v1_5_ex_t` (Intel DCAP 1.25, sgx_quote_5.h). */
+const tdReportBytes = new Map([
+  [2, 584],
+  [3, 648],
+  [4, 885],
+]);
 
 type Tee = 'sgx' | 'tdx';
 
@@ -107,8 +123,7 @@ function readBody(reader: Bytes, version: number, teeType: number): QuoteBody {
       : { tee, report: readTdReport(reader.take(584)) };
   const bodyType = reader.u16();
   const bodyBytes = reader.u32();
-  // Body type 2 is TDX 1.0, and type 3 is TDX 1.5.
-  if (tee !== 'tdx' || !((bodyType === 2 && bodyBytes === 584) || (bodyType === 3 && bodyBytes === 648)))
+  if (tee !== 'tdx' || tdReportBytes.get(bodyType) !== bodyBytes)
     throw new TypeError('the quote’s body is not a TDX report');
   return { tee, report: readTdReport(reader.take(bodyBytes)) };
 }

@@ -167,8 +167,9 @@ export function judgeQuote(
     const isSealed = policy.requireSeptVeDisable === false || isBitSet(tdAttributes, septVeDisable);
     const isOpen = [migratable, keyLocker, perfmon].some((bit) => isBitSet(tdAttributes, bit));
     permit(isSealed && !isOpen, 'td-attributes-not-allowed');
-    const mrServiceTd = toHex(body.report.later?.mrServiceTd ?? new Uint8Array());
-    permit(/^0*$/.test(mrServiceTd) || isAllowed(policy.mrServiceTd ?? [], mrServiceTd), 'service-td-not-allowed');
+    const { later } = body.report;
+    for (const hash of later === null ? [] : [later.mrServiceTd, ...later.furtherServiceTds].map(toHex))
+      permit(/^0*$/.test(hash) || isAllowed(policy.mrServiceTd ?? [], hash), 'service-td-not-allowed');
   }
   checks.proved('settings');
   judgeMeasurements(quote, context, checks);
