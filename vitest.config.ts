@@ -105,6 +105,7 @@ export default defineConfig({
             'tests/processes/pairwise-studies.release.test.ts',
             'tests/processes/promises.study.test.ts',
             'tests/processes/simulation.release.test.ts',
+            'tests/processes/study-account.study.test.ts',
             'tests/security/secagg/secure-sum.test.ts',
             'tests/workflows/simulation/hostile-hospital.test.ts',
             'tests/ml/tasks/multi-label/forms-property.slow.test.ts',

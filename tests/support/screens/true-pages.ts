@@ -69,7 +69,7 @@ export function sentencesOfDataset(
   const { title, version, columns, source, leftOut, identifiers, statistics, signatures } = card;
   const { sample } = identifiers;
   const kept = columns.filter(({ use }) => use !== 'leave-out').length;
-  const epsilon = String(Number(account.epsilon.toPrecision(2)));
+  const epsilon = String(Number(account.epsilon.toFixed(2)));
   return [
     title,
     `version ${version}`,

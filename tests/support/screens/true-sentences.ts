@@ -243,7 +243,7 @@ export function sentencesOfStudy({ progress, terms, bytesOut, bytesIn, agreement
       String(hospitals),
       (loss ?? 0).toFixed(3),
       ...[own, shared].flatMap((metrics) => (metrics?.accuracy === undefined ? [] : [percent(metrics.accuracy)])),
-      new Date(publishedAtMs ?? 0).toTimeString().slice(0, 8),
+      moment(publishedAtMs ?? 0),
     ]),
   ];
 }
