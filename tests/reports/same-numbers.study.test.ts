@@ -96,8 +96,8 @@ it('agrees on rows, cases, steps, ε and scores with differential privacy', asyn
   expectOneNumber(texts, /ε (?:= )?(\d+(?:\.\d+)?)/gu, 2.75, 3);
   expectOneNumber(texts, /random sample of ([\d.]+)%/gu, Number((100 * sampleRate).toPrecision(3)), 2);
   const specificity = (100 * (model.finding?.specificity?.value ?? 0)).toFixed(1);
-  for (const [place, text] of Object.entries(texts))
-    if (place !== 'card') expect(text, place).toContain(`${specificity}%`);
+  for (const [place, text] of Object.entries(texts).filter(([name]) => name !== 'card'))
+    expect(text, place).toContain(`${specificity}%`);
 
   const { training, test, isRounded } = expectDefined(view.counts?.[0]?.feasibility, 'feasibility');
   expect(isRounded).toBe(true);

@@ -53,8 +53,8 @@ type SimulateChoices = z.output<typeof simulateSchema>;
 type TrainChoices = z.output<typeof trainSchema>;
 type EvaluateChoices = z.output<typeof evaluateSchema>;
 
-type Resolved<Choices, Fields extends keyof Choices> = Readonly<
-  Omit<Choices, Fields> & { [Field in Fields]: NonNullable<Choices[Field]> } & ThreadChoice & {
+type Resolved<Chosen, Fields extends keyof Chosen> = Readonly<
+  Omit<Chosen, Fields> & { [Field in Fields]: NonNullable<Chosen[Field]> } & ThreadChoice & {
       storeRoot: string;
       /** The names of the options that the user gave. When a run resumes, the others come from its plan. */
       given: readonly string[];
@@ -135,7 +135,7 @@ export const isDemoDefault = ({ demoDefaults }: SimulateOptions, name: keyof Sim
 
 export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingOptions;
 export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
-type OnMachine<Choices> = Readonly<Omit<Choices, 'threads'>> & ThreadChoice & { readonly storeRoot: string };
+type OnMachine<Chosen> = Readonly<Omit<Chosen, 'threads'>> & ThreadChoice & { readonly storeRoot: string };
 export type GenerateOptions = OnMachine<z.output<typeof generateSchema>>;
 export type RunOptions = SimulateOptions | TrainOptions | EvaluateOptions;
 

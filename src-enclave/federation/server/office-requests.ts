@@ -3,6 +3,7 @@
 
 import { asFailure, Failure, type FailureCode } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import {
   PartialTransfers,
   TransferTransport,
@@ -61,12 +62,9 @@ export function expectOffered(order: OfficeOrder, terms: StudyTerms, view: Offic
   const account = accountOf({ party: 'office', terms, view });
   const isHeld = pendingCount(view.counts)?.training === 'held';
   if (order.kind === 'wait' && account.ending === null && !isHeld && !can(account, 'deadline'))
-    throw new Failure(
-      'option-invalid',
-      'The study needs every hospital that is taking part, so a deadline has no effect. Wait for them, or end the study.',
-    );
+    throw sharedFailure('option-invalid', 'deadlineWithoutEffect');
   if (order.kind === 'resume' && isHeld && account.state === 'blocked')
-    throw new Failure('option-invalid', `${view.sentence} Training was not started.`);
+    throw sharedFailure('option-invalid', 'tooFewToStart');
 }
 
 const refused = (reason: string, code: FailureCode = 'option-invalid'): [OfficeAnswer, null] => [

@@ -414,9 +414,9 @@ export class StudyServer {
     if (events.some(({ kind }) => kind === 'participant-left' || kind === 'round-completed')) this.announceWaiting();
     if (events.some(({ kind }) => kind === 'round-completed')) this.#tellParticipation(this.#rounds.state);
     this.#standing.tellIfChanged();
-    const leavers = events.flatMap((event) => (event.kind === 'participant-left' ? event.participant : []));
+    const leavers = new Set(events.flatMap((event) => (event.kind === 'participant-left' ? event.participant : [])));
     for (const frame of frames)
-      if (leavers.includes(frame.to)) queueMicrotask(() => this.#confirmDeparture(frame));
+      if (leavers.has(frame.to)) queueMicrotask(() => this.#confirmDeparture(frame));
       else this.#send(frame);
     this.#keys.recheck();
     for (const event of events) {

@@ -384,6 +384,7 @@ export class ProcessFederation {
       case 'offline':
       case 'announced':
       case 'status':
+      case 'standing':
       case 'left':
       case 'finished':
       case 'waiting':

@@ -208,5 +208,9 @@ export const sharedFailures = {
     'Ein Split-Modell kann kein Prompt-Tuning verwenden, weil seine erste Schicht eingefroren ist. Wählen Sie LoRA oder P-Tuning v2.',
   splitWithEmbeddings:
     'Ein Split-Modell kann die Token-Embeddings nicht trainieren, weil sie eingefroren sind. Wählen Sie ein anderes Verfahren.',
+  deadlineWithoutEffect:
+    'Die Studie braucht jedes teilnehmende Krankenhaus, daher hat eine Frist keine Wirkung. Warten Sie auf alle, oder beenden Sie die Studie.',
+  tooFewToStart:
+    'Es bleiben zu wenige Krankenhäuser, daher wurde das Training nicht gestartet. Beenden Sie die Studie, oder setzen Sie ein ausgetretenes Krankenhaus zurück.',
   englishOnly: '{{value}}',
 };

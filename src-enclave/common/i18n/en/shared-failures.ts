@@ -220,5 +220,9 @@ export const sharedFailures = {
   splitWithEmbeddings: 'A split model cannot train the token embeddings, which are frozen. Choose another method.',
   splitWithEmbeddings_terminal:
     '--targets embeddings trains the token embeddings, which are frozen in a split model. Remove embeddings from --targets.',
+  deadlineWithoutEffect:
+    'The study needs every hospital that is taking part, so a deadline has no effect. Wait for them, or end the study.',
+  tooFewToStart:
+    'Too few hospitals remain, so training was not started. End the study, or reset a hospital that has left.',
   englishOnly: '{{value}}',
 } as const;
