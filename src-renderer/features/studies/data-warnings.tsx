@@ -1,10 +1,9 @@
 // Shows the warnings of a hospital's part in a study. Those that qualify its results stay in view after the study has stopped.
 
 import type { ReactElement } from 'react';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import type { PadBookRecord, StudyView } from '../../../src-main/contract/index.ts';
 import { WarningNotes } from '../home/warning-notes.tsx';
 import { booksOfStudy } from '../trust/pad-facts.ts';
-import { usePads } from '../trust/use-pads.ts';
 
 /** `HospitalWarnings` derives these from the terms, so that they appear before the study's process has reported them. */
 const shownFromTerms = new Set(['hospital-too-small', 'counts-outside-epsilon']);
@@ -21,9 +20,11 @@ const aboutResults = new Set([
 /** These need an action while the study runs. */
 const aboutConnection = new Set(['pad-book-small', 'pad-restored', 'flower-refused']);
 
-export function DataWarnings({ study }: { readonly study: StudyView }): ReactElement {
+type DataWarningsProps = { readonly study: StudyView; readonly padBooks: readonly PadBookRecord[] };
+
+export function DataWarnings({ study, padBooks }: DataWarningsProps): ReactElement {
   const { state, progress } = study;
-  const books = booksOfStudy(usePads((pads) => pads.books) ?? [], study);
+  const books = booksOfStudy(padBooks, study);
   const padBytes = books.reduce((total, { halfBytes }) => total + halfBytes, 0);
   const isSettled = ({ code, note }: (typeof progress.warnings)[number]): boolean =>
     code === 'pad-book-small' && note?.code === code && books.length > 1 && padBytes >= Number(note.args['needed']);

@@ -13,6 +13,7 @@ import { RoundsChart } from '../study-page/rounds-chart.tsx';
 import { StagesCard } from '../study-page/stages-card.tsx';
 import { StatusCard } from '../study-page/status-card.tsx';
 import { FollowUps, StudyResults } from '../study-page/study-results.tsx';
+import { usePads } from '../trust/use-pads.ts';
 import { HospitalWarnings } from './contributor-notes.tsx';
 import { DataWarnings } from './data-warnings.tsx';
 import { MembersCard } from './members-card.tsx';
@@ -25,6 +26,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 export function StudyLive({ roles }: { readonly roles: StudyRoles }): ReactElement {
   const { t } = useTexts();
   const { office, terms } = roles;
+  const padBooks = usePads((pads) => pads.books);
   const study = roles.study?.agreement ? roles.study : null;
   const view = office?.view ?? null;
   // The status is updated first. React renders the memoised rounds afterwards, in interruptible slices.
@@ -80,7 +82,7 @@ export function StudyLive({ roles }: { readonly roles: StudyRoles }): ReactEleme
       <StatusCard roles={roles} />
       {study && awaitsComparison(study) && <MembersCard study={study} />}
       {study && <HospitalWarnings study={study} />}
-      {study && <DataWarnings study={study} />}
+      {study && <DataWarnings study={study} padBooks={padBooks ?? []} />}
       {study?.state !== 'running' || study.progress.states === null ? null : (
         <StatesLine
           doing={study.progress.phase === 'sending-states' ? 'send' : 'compute'}

@@ -38,7 +38,7 @@ export const finishedStudy = defineTexts({
     },
     officeTrusted: {
       title: 'Members’ code not compared',
-      text: 'This hospital trusted the study office not to pose as another hospital.',
+      text: 'This hospital relied on the study office not to pose as another hospital.',
     },
     codeUnknown: { title: 'Members’ code', text: 'The study office is not told whether the hospitals compared it.' },
     officeKeys: {

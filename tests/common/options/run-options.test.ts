@@ -40,6 +40,7 @@ describe('defaults', () => {
   it('are the reference recipe for a bare simulation', () => {
     expect(simulate({})).toEqual({
       demo: false,
+      decoding: 'auto',
       question: null,
       secureAggregation: true,
       channel: 'keystream',

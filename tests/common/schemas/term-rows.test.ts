@@ -63,7 +63,7 @@ it.each([
   ],
   [
     termsWith({ steps, aggregation: masks, hospitals: ['a', 'b', 'c', 'd'] }, { privacy, adapter: 'head' }),
-    /two hospitals .* ε is about 19\nAccuracy +Expect .* by about \d+ percentage points[^]*needs about 140 patients in total/,
+    /two hospitals .* ε is about 19\.2\nAccuracy +Expect .* by about \d+ percentage points[^]*needs about 140 patients in total/,
   ],
   [
     termsWith({ steps: { ...steps, head: { steps: 30, rate: 1, penalty: 0, tensors: [] } } }, { task: 'multi-label' }),

@@ -17,7 +17,7 @@ async function run(folder: string, ...words: string[]): Promise<unknown> {
 
 it('keeps the real names of hospitals in the signed terms, and invites by name', async () => {
   const folder = temporaryFolder();
-  const named = ['--hospitals', "St. Mary's Hospital, 北京协和医院,ash", '--validators', 'Universitätsklinikum Köln'];
+  const named = ['--hospitals', "St. Mary's Hospital, 北京协和医院, ash", '--validators', 'Universitätsklinikum Köln'];
   const made = await run(folder, 'study', 'named', ...about, ...named, '--simulated', '--server', server);
   expect(made).toHaveProperty('terms.hospitals', ['st-marys-hospital', 'hospital-3a46e44f', 'ash']);
   expect(made).toHaveProperty('release', productVersion());

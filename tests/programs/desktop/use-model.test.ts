@@ -100,7 +100,8 @@ it('keeps a test run only with a permission, and only if no letter has been reda
 
 it('uses the study office’s final model if this computer has none as a hospital', async () => {
   const [home, office] = [temporaryFolder(), temporaryFolder()];
-  const { view } = officeRecord();
+  const { view, study } = officeRecord();
+  writeFileSync(join(office, 'study.json'), JSON.stringify(study?.terms));
   const folder = join(office, 'results', 'round-1');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(office, 'results', 'study-ended.json'), JSON.stringify(view));

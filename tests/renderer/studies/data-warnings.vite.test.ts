@@ -20,7 +20,7 @@ function render(state: StudyView['state']): readonly string[] {
   onTestFinished(() => initI18n('en'));
   const view = studyView();
   const study = { ...view, state, progress: { ...view.progress, warnings } };
-  return renderToString(createElement(DataWarnings, { study })).split('<details');
+  return renderToString(createElement(DataWarnings, { study, padBooks: [] })).split('<details');
 }
 
 it('keeps the warnings that need an action in view while the study runs', () => {

@@ -25,13 +25,19 @@ export const officeFailures = {
   officeKeyDamaged:
     '{{file}} fehlt im Ordner der Studie oder ist beschädigt. Stellen Sie den Ordner aus einer Sicherung wieder her.',
   officeKeyLocked: 'Der Schlüssel der Studienleitung hat eine Passphrase. Geben Sie sie auf der Seite der Studie ein.',
-  officePassphraseWrong: 'Die Passphrase für den Schlüssel der Studienleitung ist falsch.',
+  officePassphraseWrong: 'Die Passphrase für den Schlüssel der Studienleitung ist falsch. Geben Sie sie erneut ein.',
   officeKeyNeedsPassphrase:
-    'Dieser Computer hat keinen Schlüsselspeicher, daher braucht der Schlüssel der Studienleitung eine Passphrase.',
+    'Dieser Computer hat keinen Schlüsselspeicher, daher braucht der Schlüssel der Studienleitung eine Passphrase. Wählen Sie eine.',
   officeKeyNotInKeystore:
     'Der Schlüsselspeicher öffnet den Schlüssel der Studienleitung nicht. Entsperren Sie den Schlüsselspeicher. Wurde die Studie auf einem anderen Computer angelegt, geben Sie dem Schlüssel dort eine Passphrase und kopieren Sie den Ordner erneut.',
   minimumOfOne:
     'Eine Mindestzahl von einem Krankenhaus ist nur in simulierten Studien erlaubt. Eine Runde mit einem Krankenhaus würde dessen eigenes Update an alle anderen senden, und aus einem Update lässt sich Text rekonstruieren. Legen Sie eine Studie mit einer Mindestzahl von 2 oder mehr an.',
+  secureImpossible:
+    'Eine echte Studie verwendet sichere Aggregation. {{reason}} Soll der Server das Update jedes Krankenhauses sehen dürfen, schalten Sie sie aus.',
+  secureContradicted:
+    'Die Aggregationsregel braucht die sichere Aggregation, die ausgeschaltet ist. Ändern Sie eines von beiden.',
+  studyNeedsTask:
+    'Eine echte Studie braucht eine Aufgabe und deren Labels. Wählen Sie beides, oder legen Sie die Studie aus einem Lauf an.',
   likeRunMissing:
     'Der Lauf {{folder}}, auf dem diese Studie beruht, wurde nicht gefunden. Legen Sie die Studie aus einem anderen Lauf an.',
   sensitivityNeedsTwoLabels: '$t(controls.targetSensitivity) braucht einen Klassifikator mit zwei Labels.',

@@ -192,8 +192,8 @@ export const report = {
     attestation:
       'Attestierung: Die Krankenhäuser prüften den simulierten Nachweis des Servers, bevor sie etwas sendeten.',
     noAttestation: 'Attestierung: Dieser Lauf hat keine aufgezeichnet.',
-    pads: 'One-Time-Pads: Sie verschlüsselten die Verbindungen. Beide Exemplare jedes Schlüsselbuchs lagen auf diesem Computer.',
-    noPads: 'One-Time-Pads: Dieser Lauf hat keine aufgezeichnet.',
+    pads: 'Vorab geteilte One-Time-Pads: Sie verschlüsselten die Verbindungen. Beide Exemplare jedes Schlüsselbuchs lagen auf diesem Computer.',
+    noPads: 'Vorab geteilte One-Time-Pads: Dieser Lauf hat keine aufgezeichnet.',
     secure: 'Sichere Aggregation: Der Server sah nur die Summe der Updates aller Krankenhäuser.',
     notSecure:
       'Sichere Aggregation: Sie wurde nicht genutzt. Der Server konnte daher lesen, was jedes Krankenhaus für das Training sendete.',

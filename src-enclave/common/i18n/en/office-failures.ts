@@ -32,10 +32,10 @@ export const officeFailures = {
   officeKeyLocked: 'The study office’s key has a passphrase. Enter it on the study’s page.',
   officeKeyLocked_terminal:
     'The study office’s key has a passphrase. Save it in a file, and pass --office-passphrase-file FILE.',
-  officePassphraseWrong: 'Incorrect passphrase for the study office’s key.',
+  officePassphraseWrong: 'Incorrect passphrase for the study office’s key. Enter it again.',
   officePassphraseWrong_terminal:
     'Incorrect passphrase for the study office’s key. Save the right one in a file, and pass --office-passphrase-file FILE.',
-  officeKeyNeedsPassphrase: 'This computer has no keystore, so the study office’s key needs a passphrase.',
+  officeKeyNeedsPassphrase: 'This computer has no keystore, so the study office’s key needs a passphrase. Choose one.',
   officeKeyNeedsPassphrase_terminal:
     'This computer has no keystore, so the study office’s key needs a passphrase. Save one in a file that only you can read, and pass --office-passphrase-file FILE. To leave the key unprotected, pass --plain-office-key.',
   officeKeyNotInKeystore:
@@ -44,6 +44,14 @@ export const officeFailures = {
     'A minimum of one hospital is allowed only in simulated studies. A round with one hospital would send that hospital’s own update to all others, and text can be reconstructed from an update. Create a study with a minimum of 2 or more.',
   minimumOfOne_terminal:
     '--minimum 1 is allowed only in simulated studies. A round with one hospital would send that hospital’s own update to all others, and text can be reconstructed from an update. Use 2 or more.',
+  secureImpossible:
+    'A real study uses secure aggregation. {{reason}} To let the server see each hospital’s update, turn it off.',
+  secureImpossible_terminal:
+    'A real study uses secure aggregation. {{reason}} To let the server see each hospital’s update, pass --no-secure-aggregation.',
+  secureContradicted: 'The aggregation rule needs secure aggregation, which is turned off. Change one of the two.',
+  secureContradicted_terminal: '--no-secure-aggregation contradicts --aggregate secure.',
+  studyNeedsTask: 'A real study needs a task and its labels. Choose them, or create the study from a run.',
+  studyNeedsTask_terminal: 'A real study needs --task and its --labels, or --like to copy both from a run.',
   likeRunMissing: 'The run {{folder}}, on which this study is based, was not found. Create the study from another run.',
   likeRunMissing_terminal: 'No run found in {{folder}}. --like must be a folder created by cloister simulate or train.',
   sensitivityNeedsTwoLabels: '$t(controls.targetSensitivity) needs a classifier with two labels.',
