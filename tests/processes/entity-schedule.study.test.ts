@@ -13,11 +13,11 @@ import { runStudyHere } from '../support/federation/study-here.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
 
 const modes = firstInCore(1, [
-  ['--cut 1', 'server-step', 320],
-  ['--together steps', 'step', 162],
+  ['--cut 1', 32, 'server-step', 640],
+  ['--together steps', 16, 'step', 162],
 ] as const);
 
-it.each(modes)('with %s, trains for 16 epochs on 80 rows of entity lists', async (mode, kind, steps) => {
+it.each(modes)('with %s, trains for %i epochs on 80 rows of entity lists', async (mode, epochs, kind, steps) => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   const spans = [0, 6].map((start) => ({ start, end: start + 5, label: 'Sign' }));
@@ -32,6 +32,6 @@ it.each(modes)('with %s, trains for 16 epochs on 80 rows of entity lists', async
   const ofAsh = events.get('ash') ?? [];
   const last = ofAsh.findLast((event) => event.kind === 'step' || event.kind === 'server-step');
   expect([last?.kind, (last?.before ?? 0) + (last?.steps ?? 0)]).toEqual([kind, steps]);
-  expect(rowsUsed(readStudyFiles(join(folder, 'study')).terms, ofAsh, false).passes).toBeCloseTo(16, 0);
+  expect(rowsUsed(readStudyFiles(join(folder, 'study')).terms, ofAsh, false).passes).toBeCloseTo(epochs, 0);
   expect(readSidecar(join(folder, saved.at(-1) ?? ''))).toMatchObject({ schema: 4, tagger: 'window' });
 });

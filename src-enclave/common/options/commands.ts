@@ -97,7 +97,7 @@ export const commandOptions = {
         ...epochs,
         help: 'number of training epochs',
         otherwise:
-          '3 (6 for entities), or up to 16 for small datasets; 1 to 6 for long texts; 0 if fine-tuning cannot improve on the linear stage',
+          '3 (6 for entities), or up to 16 for small datasets (32 for an entity model’s prefix); 1 to 6 for long texts; 0 if fine-tuning cannot improve on the linear stage',
       },
       cut: whole(1, 1000, 'number of lower layers to freeze; their output is computed once instead of in every epoch', {
         value: '<layers>',

@@ -147,7 +147,7 @@ const policy1: TuningPolicy = {
   selectsOnStandIn: false,
   keepsBest: ['train', 'synchronous', 'rounds'],
   adaptsLength: ['synchronous'],
-  entityDefaults: { batch: 4, epochs: 3, prefixRate: 0.01, secureSteps: undefined },
+  entityDefaults: { batch: 4, epochs: 3, prefixRate: 0.01, secureSteps: undefined, slowLearnerFactor: undefined },
 };
 
 /** The policy of release 0.3.0. */
@@ -176,6 +176,7 @@ const policy4: TuningPolicy = {
   treatsModesAlike: true,
   entityDefaults: {
     secureSteps: undefined,
+    slowLearnerFactor: undefined,
     batch: 8,
     epochs: 6,
     prefixRate: 0.1,
@@ -188,7 +189,7 @@ const policy5: TuningPolicy = {
   hasEqualEpochs: true,
   skipsSingleStepWarmup: true,
   sharesPrefix: true,
-  entityDefaults: { prefixRate: 0.1 },
+  entityDefaults: { prefixRate: 0.1, slowLearnerFactor: undefined },
 };
 
 const policy6: TuningPolicy = { ...policy5, detectsDivergence: true, entityDefaults: {} };
@@ -214,6 +215,19 @@ export const newPolicyFor = (task: Task): 3 | 6 => (supports(task, 'head-first')
 export function taskDefaults(recorded: RecordedPolicy & { readonly task: Task }): TaskDefaults {
   const { task } = recorded;
   return { ...specOf(task).defaults, ...(hasOffsets(task) && policyOf(recorded).entityDefaults) };
+}
+
+export type Learner = RecordedPolicy & {
+  readonly task: Task;
+  readonly adapter?: string | undefined;
+  readonly isSplit?: boolean;
+};
+
+/** Returns the number of steps that a small dataset should get, and the most epochs that may be spent on reaching it. */
+export function lengthDefaults(learner: Learner): Pick<TaskDefaults, 'enoughSteps' | 'maxEpochs'> {
+  const { enoughSteps, maxEpochs, slowLearnerFactor = 1 } = taskDefaults(learner);
+  const factor = learner.adapter === 'prefix' || learner.isSplit === true ? slowLearnerFactor : 1;
+  return { enoughSteps: factor * enoughSteps, maxEpochs: factor * maxEpochs };
 }
 
 /**

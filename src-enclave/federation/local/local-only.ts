@@ -91,7 +91,7 @@ export function recipeInStudy(
   const numbers: LocalRecipe['numbers'] = (texts, plan) => {
     const { maxEpochs, rateDivisor } = plan;
     const rows = texts.length;
-    const { task, tuningPolicy, batch, learningRate, headLearningRate } = recipe;
+    const { task, batch, learningRate, headLearningRate } = recipe;
     if (isHeadFirst) {
       const usual = defaultHyperparameters(recipe);
       const factor = tuningFactor({ ...recipe, model: terms.model.name }) / rateDivisor;
@@ -101,7 +101,10 @@ export function recipeInStudy(
     const rates = { learningRate, headLearningRate };
     return mode !== 'steps' && !split?.schedule
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
-      : trainingRecipe({ ...rates, batch, epochs: totalEpochs }, { rows, task, tuningPolicy, open: fitted });
+      : trainingRecipe(
+          { ...rates, batch, epochs: totalEpochs },
+          { ...recipe, isSplit: mode === 'split', rows, open: fitted },
+        );
   };
   const warmup = isHeadFirst ? policyOf(recipe).warmup : warmupOf(recipeOfTerms(terms));
   return { warmup, ...recipe, stream: hospitals.indexOf(hospital), numbers };

@@ -2,7 +2,7 @@
 
 import type { ResponseLimits } from '../../common/schemas/study/response-limits.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { specOf } from '../../common/schemas/tasks/index.ts';
+import { lengthDefaults } from '../../common/options/tuning-policy.ts';
 import { isForManyLabels, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { maxExtractorSums } from '../training/fields/fit-extractor.ts';
 import { maxBlendSums } from '../training/linear/fit-blend.ts';
@@ -19,14 +19,14 @@ function withExtensions(terms: StudyTerms, planned: number): number {
 }
 
 /** Smaller batches and more epochs are chosen only while there are too few steps, and each such change at most doubles them. */
-const maxAdaptedSteps = ({ recipe }: StudyTerms): number => 2 * specOf(recipe.task).defaults.enoughSteps;
+const maxAdaptedSteps = ({ recipe }: StudyTerms): number => 2 * lengthDefaults(recipe).enoughSteps;
 
 /** Returns an upper bound for the steps of synchronous training on at most `rows` rows, with every restart and extension. */
 export function maxSteps(terms: StudyTerms, rows: number): number {
   const { recipe, steps, fitted, totalEpochs } = decodeTerms(terms);
   if (steps === undefined) return 0;
   if (recipe.dpSgd !== undefined) return recipe.dpSgd.steps;
-  const maxEpochs = fitted.includes('epochs') ? specOf(recipe.task).defaults.maxEpochs : 0;
+  const maxEpochs = fitted.includes('epochs') ? lengthDefaults(recipe).maxEpochs : 0;
   const minBatch = fitted.includes('batch') ? Math.min(recipe.batch, 2 * steps.leastRows) : recipe.batch;
   const adapted = Math.max(totalEpochs, maxEpochs) * Math.ceil(rows / minBatch);
   const planned = Math.max(totalEpochs * Math.ceil(rows / recipe.batch), Math.min(maxAdaptedSteps(terms), adapted));

@@ -61,7 +61,7 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
 
 /** Adapts the `open` settings of a split model without a linear stage to its rows. The returned `epochs` cover all rounds. */
 export function scheduledNumbers(recipe: Recipe, open: readonly TrainingNumber[], rows: number): TrainingNumbers {
-  const numbers = trainingRecipe({ ...recipe, epochs: passesOf(recipe) }, { ...recipe, rows, open });
+  const numbers = trainingRecipe({ ...recipe, epochs: passesOf(recipe) }, { ...recipe, isSplit: true, rows, open });
   // Every round takes at least one step.
   const minEpochs = Math.ceil((recipe.federation?.rounds ?? 1) / Math.ceil(rows / numbers.batch));
   return { ...numbers, epochs: Math.max(minEpochs, numbers.epochs) };

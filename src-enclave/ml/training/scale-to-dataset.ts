@@ -5,15 +5,20 @@
 import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { hasFields, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import type { TuningPlan } from './linear/tuning-plan.ts';
-import { taskDefaults, type RecordedPolicy, tuningConstants, policyOf } from '../../common/options/tuning-policy.ts';
+import {
+  lengthDefaults,
+  type Learner,
+  taskDefaults,
+  tuningConstants,
+  policyOf,
+} from '../../common/options/tuning-policy.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
 
-type ToTrain = RecordedPolicy &
+type ToTrain = Learner &
   Partial<Pick<TuningPlan, 'ampleSteps'>> & {
     readonly rows: number;
-    readonly task: Task;
     /** The settings that the user did not choose. Only these are adapted, to suit the rows and the fixed settings. */
     readonly open: readonly TrainingNumber[];
     /** The batch size is never reduced below this. */
@@ -61,11 +66,18 @@ const [smallBatch, smallestBatch] = [8, 4];
  * fewer epochs. Learning rates are scaled down with the square root of the batch size, because small batches have noisier gradients (Malladi
  * et al., arXiv 2205.10287).
  */
-export function trainingRecipe(
-  given: TrainingNumbers,
-  { rows, task, tuningPolicy, open, minBatchRows = smallestBatch, isLong = false, ampleSteps = Infinity }: ToTrain,
-): TrainingNumbers {
-  const { enoughSteps: enough, maxEpochs, batch: usualBatch } = taskDefaults({ task, tuningPolicy });
+export function trainingRecipe(given: TrainingNumbers, toTrain: ToTrain): TrainingNumbers {
+  const {
+    rows,
+    task,
+    tuningPolicy,
+    open,
+    minBatchRows = smallestBatch,
+    isLong = false,
+    ampleSteps = Infinity,
+  } = toTrain;
+  const { enoughSteps: enough, maxEpochs } = lengthDefaults(toTrain);
+  const usualBatch = taskDefaults(toTrain).batch;
   const isOpen = (name: TrainingNumber): boolean => open.includes(name);
   let { batch, epochs } = given;
   const isShort = (): boolean => epochs * Math.ceil(rows / batch) < enough;

@@ -183,17 +183,17 @@ describe('entity recognition', () => {
   const asSplit = { together: 'rounds', split: { cut: 3, format: 'fp16', noise: 0 } } as const;
   const data = dataOf([200, 200]);
 
-  it('gets the same epochs and warm-up in every mode with one optimiser', () => {
+  it('gets the same warm-up in every mode, and twice the epochs if it is split', () => {
     const recipes = [null, inSteps, asSplit, { together: 'rounds' } as const].map(
       (mode) => resolve(data, mode, flags).recipe,
     );
-    expect(recipes.map(passesOf)).toEqual([8, 8, 8, 6]);
+    expect(recipes.map(passesOf)).toEqual([8, 8, 16, 6]);
     expect(recipes.map(warmupOf)).toEqual([0.06, 0.06, 0.06, 0.06]);
   });
 
   it('is planned by the server of a split study as in a simulation', () => {
     const { recipe } = resolve(null, asSplit, flags);
-    expect(scheduledNumbers(recipe, recipe.split?.schedule?.fitted ?? [], 400)).toMatchObject({ batch: 8, epochs: 8 });
+    expect(scheduledNumbers(recipe, recipe.split?.schedule?.fitted ?? [], 400)).toMatchObject({ batch: 8, epochs: 16 });
   });
 
   it.each([
@@ -214,7 +214,7 @@ describe('entity recognition', () => {
       { tuningPolicy: 4 as const, labels: ['a', 'b'] },
       { batch: 16, passes: 8, steps: 67 },
     ],
-    [{ adapter: 'prefix' as const }, { batch: 8, passes: 8, steps: 134, rateShare: 1 }],
+    [{ adapter: 'prefix' as const }, { batch: 8, passes: 16, steps: 267, rateShare: 1 }],
     [
       { tuningPolicy: 3 as const, batch: 4, epochs: 1 },
       { batch: 4, passes: 4, steps: 134, rateShare: 1 },

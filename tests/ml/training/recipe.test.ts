@@ -48,6 +48,17 @@ describe('the recipe', () => {
     expect(recipe(100, { batch: 4 })).toMatchObject({ batch: 4, learningRate: 2e-3 });
   });
 
+  it('gives an entity model’s prefix or split twice the steps, unless its run began under an earlier policy', () => {
+    const given = { batch: 8, epochs: 6, learningRate: 3e-3, headLearningRate: 5e-3 };
+    const small = { task: 'spans', rows: 400, open: ['batch', 'epochs'], tuningPolicy: 6 } as const;
+    const steps = (more: object): number => stepsOf(400, trainingRecipe(given, { ...small, ...more }));
+    expect(steps({ adapter: 'lora' })).toBe(400);
+    expect(steps({ adapter: 'prefix' })).toBe(800);
+    expect(steps({ adapter: 'lora', isSplit: true })).toBe(800);
+    expect(steps({ adapter: 'prefix', tuningPolicy: 5 })).toBe(400);
+    expect(trainingRecipe(given, { ...small, adapter: 'prefix', rows: 5000 })).toEqual(given);
+  });
+
   it('limits the epochs of text generation on few rows', () => {
     const answers = { data: 'rows.csv', task: 'generation', text: 'question', answer: 'answer' };
     expect(recipe(240, answers)).toMatchObject({ batch: 8, epochs: 3 });

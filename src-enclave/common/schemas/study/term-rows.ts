@@ -13,7 +13,7 @@ import { choiceSentences } from '../dp/costly-choices.ts';
 import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { linearForm, isReadWhole } from '../../options/reading.ts';
 import { adapterSentence, optionClauses, trainsEmbeddings } from '../../options/recorded.ts';
-import { hasPair, specOf } from '../tasks/index.ts';
+import { hasPair } from '../tasks/index.ts';
 import { aggregationClauses } from '../../wire/aggregation-clauses.ts';
 import type { Catalogue } from '../../i18n/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
@@ -37,7 +37,7 @@ import { nameInList } from './name-lists.ts';
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../../i18n/form-messages.ts';
-import { mergedStepsOf, policyOf } from '../../options/tuning-policy.ts';
+import { lengthDefaults, mergedStepsOf, policyOf } from '../../options/tuning-policy.ts';
 import { positiveByName } from './positive-label.ts';
 import { scheduleOfSplit } from '../results/run-events.ts';
 
@@ -329,9 +329,9 @@ function linearCautions({ mode, linear, aggregation, isSecure, recipe }: Decoded
 /**
  * Describes how far the server may exceed the planned passes (see ml/training/scale-to-dataset.ts, federation/coordinators/adaptive-schedule.ts and federation/coordinators/batch-schedule.ts).
  */
-function morePasses({ recipe: { task }, totalEpochs: passes, fitted, restarts, rounds }: DecodedTerms): Sentence {
+function morePasses({ recipe, totalEpochs: passes, fitted, restarts, rounds }: DecodedTerms): Sentence {
   const isOpen = fitted.includes('epochs');
-  const planned = isOpen ? Math.max(passes, specOf(task).defaults.maxEpochs) : passes;
+  const planned = isOpen ? Math.max(passes, lengthDefaults(recipe).maxEpochs) : passes;
   // A restart repeats at most the first round, and an open-ended last round at most doubles in length.
   const most = Math.ceil((planned * (rounds + restarts + (isOpen && rounds > 1 ? 1 : 0))) / rounds);
   return sentences(most > passes && sentence('terms.maxPasses', { most }), sentence('terms.ownPasses'));
@@ -351,8 +351,9 @@ function aggregationRows(terms: TermsIn<'rounds' | 'steps'>): Rows {
   ];
 }
 
-function splitPasses({ recipe: { batch, task }, totalEpochs: passes, fitted }: DecodedTerms): Sentence {
-  const most = Math.max(passes, specOf(task).defaults.maxEpochs);
+function splitPasses({ recipe, totalEpochs: passes, fitted }: DecodedTerms): Sentence {
+  const { batch } = recipe;
+  const most = Math.max(passes, lengthDefaults({ ...recipe, isSplit: true }).maxEpochs);
   return sentence('terms.stepRows', {
     batch: fitted.includes('batch') ? sentence('terms.upTo', { batch }) : batch,
     passes: fitted.includes('epochs') ? sentence('terms.upTo', { batch: most }) : passes,

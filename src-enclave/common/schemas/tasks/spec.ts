@@ -94,6 +94,8 @@ export type TaskSpec = {
     readonly enoughSteps: number;
     /** The maximum number of epochs for a small dataset. With more, the model memorises the rows. */
     readonly maxEpochs: number;
+    /** A prefix or a split model learns more slowly than LoRA on all layers. This factor multiplies their `enoughSteps` and `maxEpochs`. */
+    readonly slowLearnerFactor?: number | undefined;
     /** The default LoRA targets. If absent, they are the query and value projections. */
     readonly targets?: 'all';
     /** The epochs over a large dataset. The default is 3. */

@@ -84,7 +84,7 @@ export function steppingPlan({
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
         { batch: usesSecureAggregation ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
-        { rows, task, tuningPolicy, open, isLong: known.isLong, ampleSteps: known.ampleSteps, minBatchRows },
+        { rows, task, adapter, tuningPolicy, open, isLong: known.isLong, ampleSteps: known.ampleSteps, minBatchRows },
       );
       const maxEpochs = open.includes('epochs') ? known.maxEpochs : undefined;
       const { epochs } = withTuningPlan(recipe, task, rows, { maxEpochs });

@@ -41,6 +41,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
   const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config) || isAsked;
   return {
     task,
+    adapter: choice.adapter,
     train,
     heldOut,
     isLong,

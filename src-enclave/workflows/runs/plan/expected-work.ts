@@ -2,7 +2,7 @@
 // predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
 import { defaultHyperparameters } from '../../../common/options/default-hyperparameters.ts';
-import type { RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
+import type { AdapterKind, RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
 import { planTuning } from '../../../ml/training/linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../../../ml/training/scale-to-dataset.ts';
 import { currentTuningPolicy } from '../../../common/options/tuning-policy.ts';
@@ -17,6 +17,7 @@ export type Work = Readonly<Record<Stage, { readonly least: number; readonly mos
 
 export type RunShape = {
   readonly task: Task;
+  readonly adapter?: AdapterKind;
   readonly train: number;
   /** The number of validation and test rows. */
   readonly heldOut: number;
@@ -53,7 +54,7 @@ export const keyWindows = 3;
 const letterWindows = 12;
 
 /** Returns the recipe's default length of training, in passes over whole texts. It assumes that the linear stage finds the key passages. */
-function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: RunShape, rows: number): number {
+function recipePasses({ task, adapter, isLong, isHeadFirst, windows = letterWindows }: RunShape, rows: number): number {
   const given = defaultHyperparameters({ adapter: 'lora', task });
   const facts = isHeadFirst ? { counts: { rows, windows: rows * windows } } : null;
   const plan = planTuning({ mode: 'train', tuningPolicy: currentTuningPolicy }, facts);
@@ -61,6 +62,8 @@ function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: Ru
     ...plan,
     rows,
     task,
+    adapter,
+    tuningPolicy: currentTuningPolicy,
     open: ['batch', 'epochs'],
     isLong: isLong && isHeadFirst,
   });
@@ -96,6 +99,7 @@ export function shapeOfPlan(plan: RunPlan, isLocal: boolean): RunShape {
   const { mode, frozenLayers, totalEpochs: passes, areEpochsOpen } = decodePlan(plan);
   return {
     task: data.task,
+    adapter: plan.adapter.kind,
     train: data.train,
     heldOut: data.validation + data.test,
     // A plan does not say how long its texts are, but only long ones are planned with a single pass.

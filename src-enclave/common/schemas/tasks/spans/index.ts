@@ -45,6 +45,7 @@ export const spans: TaskSpec = {
     learningRate: 3e-3,
     enoughSteps: 400,
     maxEpochs: 16,
+    slowLearnerFactor: 2,
     targets: 'all',
     prefixRate: 0.03,
     prefixTokens: 32,
