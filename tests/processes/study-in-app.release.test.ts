@@ -216,7 +216,9 @@ describe('a study in the app', () => {
         rowsUsed: rows.train + rows.validation + rows.test - keys.length,
       },
     ]);
-    const saved = join(second.exportsFolder, (await second.api.studies.exportAdapter({ id }))?.fileName ?? '');
+    await expect(second.api.studies.exportAdapter({ id })).rejects.toMatchObject({ code: 'model-withdrawn' });
+    const exported = await second.api.studies.exportAdapter({ id, allowsWithdrawn: true });
+    const saved = join(second.exportsFolder, exported?.fileName ?? '');
     expect(readSidecar(saved)?.provenance?.lineage).toMatchObject([
       { run: 'study-small-ash', datasets: [{ kind: 'hospitals' }, { kind: 'registered', name: 'questions@1' }] },
     ]);

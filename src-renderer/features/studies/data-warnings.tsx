@@ -26,8 +26,12 @@ export function DataWarnings({ study, padBooks }: DataWarningsProps): ReactEleme
   const { state, progress } = study;
   const books = booksOfStudy(padBooks, study);
   const padBytes = books.reduce((total, { halfBytes }) => total + halfBytes, 0);
-  const isSettled = ({ code, note }: (typeof progress.warnings)[number]): boolean =>
-    code === 'pad-book-small' && note?.code === code && books.length > 1 && padBytes >= Number(note.args['needed']);
+  const isSettled = ({ code, note }: (typeof progress.warnings)[number]): boolean => {
+    if (code !== 'pad-book-small') return false;
+    // Once the books are used up, the status line says so.
+    if (progress.link.pad !== undefined) return true;
+    return note?.code === code && books.length > 1 && padBytes >= Number(note.args['needed']);
+  };
   const isUrgent = (code: string): boolean => state === 'running' && aboutConnection.has(code);
   return (
     <WarningNotes

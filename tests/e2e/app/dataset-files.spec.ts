@@ -1,6 +1,6 @@
 // Adding a file with empty cells and a misfiled letter, removing it again, and erasing the dataset.
 
-import { readdir, writeFile } from 'node:fs/promises';
+import { appendFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { openAuditLog } from '../../../src-enclave/security/ledger/audit-log.ts';
 import {
@@ -86,7 +86,12 @@ test('a letter is removed, a withdrawn patient’s letter is erased, and an old 
       await api.vault.unlock({ passphrase });
       await page.getByRole('link', { name: 'Findings' }).first().click();
       const file = await write(home, 'november.csv', [line(20, 'fall')]);
+      // The file ends in the middle of a row.
+      await appendFile(file, 'n21,p2');
       await app.pick(file, async () => await button('Add letters…').click());
+      await expect(openDialog(page)).toContainText('The file may have been misread.');
+      await expect(button('Add')).toBeDisabled();
+      await page.getByText('I have checked this').click();
       await button('Add').click();
       await expect(page.getByText(/november\.csv.*1 new/).first()).toBeVisible();
       await button('Open').click();

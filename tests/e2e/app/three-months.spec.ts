@@ -191,6 +191,21 @@ test(
       await press(page, 'Repeat the study');
       await press(page, 'Review terms');
       await expect(page.getByText('Confused during the stay').first()).toBeVisible();
+
+      // After a further withdrawal, the export of model 2 needs a confirmation.
+      await api.withdrawals.withdraw({
+        request: { scope: 'person', keys: [3, 4, 5, 6].map(patientKey), dataset: null },
+        hospital: 'Ash',
+      });
+      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+      await press(page, 'Export model…');
+      await openDialog(page)
+        .getByRole('button', { name: /^Export/ })
+        .click();
+      await expect(page.getByRole('alertdialog')).toContainText('Export despite a withdrawal?');
+      await press(page, 'Export anyway');
+      await expect(page.getByRole('alertdialog')).toBeHidden();
+      await expect(page.getByText(/saved/i).last()).toBeVisible();
     });
   },
 );
