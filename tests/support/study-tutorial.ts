@@ -33,8 +33,9 @@ function scriptFor(server: Server): string {
           commandsOf('3.').replace('--policy policy.json', '--unattested --no-differential-privacy'),
           commandsOf('The short way'),
         ];
-  const joinAsAsh = 'register ash\ntake_part ash\n';
-  return [commandsOf('1.'), ...start, commandsOf('5.'), joinAsAsh, commandsOf('6.'), commandsOf('7.')].join('');
+  const joinAsAsh = 'register ash\ntake_part ash\nwait $! || true\n';
+  const train = commandsOf('6.').replace('cloister office', 'take_part ash --members-code "$code"\ncloister office');
+  return [commandsOf('1.'), ...start, commandsOf('5.'), joinAsAsh, train, commandsOf('7.')].join('');
 }
 
 /** Follows the tutorial until a command fails, checks what the page promises, and returns the output of one hospital. */
@@ -61,6 +62,7 @@ export async function followStudyTutorial(server: Server): Promise<string> {
     expect(page).toContain(text);
     expect(read(log)).toContain(text);
   }
+  expect(read('birch.log').match(/^warning: .*/gim)).toBeNull();
   const results = ['pilot/results/report.html', 'pilot/results/final'];
   expect(results.filter((path) => !page.includes(path) || !existsSync(join(cwd, path)))).toEqual([]);
   return read('birch.log');
