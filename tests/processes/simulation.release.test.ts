@@ -31,6 +31,9 @@ const settings = {
 const isStruck = (together: string): boolean => together === 'steps' || isSoak;
 
 type Told = ReturnType<typeof recordedEvents>;
+/** Only processes have connections, whose protections can be observed. */
+const isAboutProtection = ({ kind, message }: Told[number]): boolean =>
+  kind === 'status' && /^(?:Attestation|Secure aggregation):/.test(String(message));
 const contributionsLast = (events: Told): Told =>
   events.toSorted((one, other) => Number(one['kind'] === 'contribution') - Number(other['kind'] === 'contribution'));
 
@@ -83,7 +86,10 @@ describe.each([
     for await (const event of simulate(options, new AbortController().signal)) expect(event.kind).toBeDefined();
     expect(adapterDigest(join(folder, 'here'))).toBe(adapterDigest(join(folder, 'calm')));
     // The plan names the data by its path's last part alone, and so is the same too.
-    const told = (run: string): Told => recordedEvents(join(folder, run)).slice(0, -1);
+    const told = (run: string): Told =>
+      recordedEvents(join(folder, run))
+        .slice(0, -1)
+        .filter((event) => !isAboutProtection(event));
     // Parts of a secure sum go out once everybody has trained; of processes all is told hospital by hospital.
     const compared = aggregate === 'secure' ? contributionsLast : (events: Told) => events;
     expect(compared(told('here'))).toEqual(compared(told('calm')));

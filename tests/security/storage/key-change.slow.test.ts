@@ -190,7 +190,7 @@ it('turns away a withdrawal that arrives during the change, and keeps it when it
 it('changes nothing while a run has the stored data open', async () => {
   const site = await usedSite();
   const run = await openVaultBeside(site.home, byOld);
-  onTestFinished(async () => await run.close());
+  onTestFinished(() => run.close());
   const change = site.data.vault.replaceKey({ passphrase: null, keystore: memoryKeystore() });
   await expect(change).rejects.toMatchObject({ code: 'run-busy' });
   await reopen(site, passphrase);
