@@ -18,6 +18,7 @@ import {
   wrappedKeySchema,
   type Wrapping,
 } from './wrapped-key.ts';
+import { asFailure } from '../../common/base/failure.ts';
 
 /** The file has this schema once the key was replaced. Releases up to 0.5.0 refuse it, because they would compute other pseudonyms. */
 const withFormerKeys = 2;
@@ -138,9 +139,11 @@ export async function writeVaultFile(path: string, file: VaultFile): Promise<voi
   await writeFileAtomically(path, `${JSON.stringify(file, null, 2)}\n`, 0o600);
 }
 
-/** Returns null if there is no key file. @throws Failure state-newer, run-invalid. */
+/** Returns null if there is no key file. @throws Failure state-newer, run-invalid, no-permission. */
 export async function readVaultFile(path: string): Promise<VaultFile | null> {
-  const bytes = await readIfThere(path);
+  const bytes = await readIfThere(path).catch((error: unknown) => {
+    throw asFailure(error, `reading ${path}`);
+  });
   if (bytes === null) return null;
   let value: unknown;
   try {
