@@ -47,7 +47,16 @@ it('tests a study’s model for memorisation, and lets a hospital leave without 
   const { withModel } = await expectNoTraceOfHer(study, /training\.0$/);
   expect(withModel).toContain('study/SIMULATED-adapter/adapter_model.safetensors');
   const card = async (out: string) => {
-    await study.succeeds('export', 'ash', '--format', 'safetensors', '--out', out, ...study.unlock);
+    await study.succeeds(
+      'export',
+      'ash',
+      '--format',
+      'safetensors',
+      '--out',
+      out,
+      '--allow-withdrawn',
+      ...study.unlock,
+    );
     return study.read(out, 'README.md');
   };
   const tested = /showed no memorisation in a test\. .* 40 training texts .* 16 unseen texts/;

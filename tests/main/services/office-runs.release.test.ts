@@ -36,7 +36,9 @@ it('shows a study’s status, invites hospitals, continues without one, and keep
   expect(record).toMatchObject({ study: { title: 'Small' }, view: { state: 'waiting' }, folderName: 'study' });
   expect(JSON.stringify(record)).not.toContain(study.study);
 
-  await expect(office.order({ id, wish: { kind: 'end' } })).rejects.toMatchObject({ code: 'option-invalid' });
+  await expect(office.order({ id, wish: { kind: 'without', hospital: 'elm' } })).rejects.toMatchObject({
+    code: 'option-invalid',
+  });
   await expect(office.invite({ id, hospital: 'elm' })).rejects.toMatchObject({ code: 'option-invalid' });
   expect(await office.invite({ id, hospital: 'ash' })).toMatchObject({
     folderName: 'send',

@@ -19,6 +19,7 @@ import { writeRandomModel } from '../../support/random-model.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { builtProgram } from '../../support/built-programs.ts';
+import { writeUnusableMark } from '../../../src-enclave/ml/model/adapters/unusable-mark.ts';
 
 const choice: SimulationChoice = {
   ...sampleSimulation,
@@ -54,6 +55,8 @@ async function startWithTiny(): Promise<{ enclave: EnclaveUnderTest; dataRoot: s
 }
 
 const runFolder = (home: string, id: string): string => join(home, 'runs', id);
+/** The tiny model learns nothing, and the app exports no model that is marked as unusable. */
+const clearMark = (home: string, id: string) => writeUnusableMark(join(runFolder(home, id), 'adapter'), false);
 const inState =
   (...states: readonly RunState[]) =>
   ({ state }: { readonly state: RunState }): boolean =>
@@ -253,6 +256,8 @@ describe('an export', () => {
     const { id } = undisturbed.record.summary;
     const folder = join(dataRoot, 'exports');
     mkdirSync(folder);
+    await expect(enclave.client.runs.exportAdapter({ id, folder })).rejects.toThrow('not usable');
+    await clearMark(dataRoot, id);
     const first = await enclave.client.runs.exportAdapter({ id, folder });
     expect(first).toEqual({
       folderName: 'exports',
@@ -302,6 +307,7 @@ describe('trying out the model of a run', () => {
     expect((await models.tryIt({ ...tried, text: 'one', pair: 'another' })).labels).toEqual(['false', 'true']);
     await expect(models.mistakes(tried)).rejects.toMatchObject({ code: 'sample-gone' });
     const folder = temporaryFolder();
+    await clearMark(dataRoot, id);
     const { fileName, checkedAccuracy } = await runs.exportAdapter({ id, folder });
     expect(checkedAccuracy).toBeNull();
     expect(readFileSync(join(folder, fileName, 'README.md'), 'utf8')).toContain('not re-evaluated');
@@ -367,6 +373,7 @@ describe('local training, without hospitals', () => {
     expect(plan?.federation).toBeNull();
     expect(adapterDigest(runFolder(home, id))).toBe(adapterDigest(runFolder(home, plain.id)));
 
+    await clearMark(home, id);
     const saved = await second.client.runs.exportAdapter({ id, folder: out });
     expect(saved.fileName).toBe(`tiny-${id}`);
     // Of a rare finding the card has the cases that the exported files find, and no accuracy is told.

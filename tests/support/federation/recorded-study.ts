@@ -50,6 +50,8 @@ export type StudyToRecord = {
   readonly split?: Readonly<Record<'train' | 'validation' | 'test', number>>;
   /** Defaults to true only with `--unattested`. */
   readonly isReal?: boolean;
+  /** True if no hospital pauses when its labels seem swapped. */
+  readonly confirmsLabels?: true;
   /** Changes to the job of `ash`. */
   readonly ash?: object;
   /** The server's clock, which decides when deadlines pass. */
@@ -214,6 +216,7 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
     return {
       data: { data, task: 'classification', ...columns, split, rows: null, seed: 1 },
       ...(hospital === 'ash' && ash),
+      confirmsLabels: options.confirmsLabels,
     };
   };
   return await serveRecordedStudy(folder, jobOf, options.clock);

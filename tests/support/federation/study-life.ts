@@ -105,6 +105,7 @@ async function play(event: LifeEvent, others: readonly string[], flags: string) 
     flags: `--hospitals ${others.join()},elm --together steps --secure-aggregation --rounds 3 --epochs 1 --deadline ${deadlineSeconds}${flags}`,
     rowsOf: (name) => rowsFor(name, name === 'elm' ? people : 40, name === 'elm' && event === 'swapped'),
     split: { train: 0.6, validation: 0.2, test: 0.2 },
+    confirmsLabels: true,
   });
   const { signal } = study.stop;
   const wire = interfere(event, signal);
