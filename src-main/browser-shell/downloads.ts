@@ -55,7 +55,8 @@ export class Downloads {
     const found = path === undefined ? null : await lstat(path).catch(() => null);
     if (path !== undefined && found?.isFile() === true) {
       openAttachment(response, basename(path), found.size);
-      await pipeline(createReadStream(path), response);
+      // Without `end`, a browser that has all bytes could disconnect during the read that finds the file's end, and seem to have failed.
+      await pipeline(createReadStream(path, { end: Math.max(0, found.size - 1) }), response);
     } else if (path !== undefined && found?.isDirectory() === true) await sendZip(path, response);
     else sendPage(response, 404, missingPage);
     await this.#delete(ticket);
