@@ -37,8 +37,6 @@ const layers: readonly (readonly string[])[] = [
   ['programs/{server,cli}'],
   ['programs/office'],
   ['programs/desktop'],
-  // This folder holds only the former path of the command line.
-  ['cli'],
 ];
 
 /** Every folder that has a layer. Folders with the same `set` may import each other. */

@@ -55,7 +55,7 @@ export type Place =
 const oneOf = <T extends string>(known: readonly T[], text: string | undefined): T | null =>
   known.find((one) => one === text) ?? null;
 
-/** Parses a URL hash such as `#/runs/ID`. Routes of earlier releases lead to the pages that replaced them, and unknown ones to Home. */
+/** Parses a URL hash such as `#/runs/ID`. An unknown route leads to Home. */
 export function parsePlace(hash: string): Place {
   const parts = hash
     .replace(/^#?\/?/, '')
@@ -63,12 +63,10 @@ export function parsePlace(hash: string): Place {
     .map((part) => decodeURIComponent(part));
   const [first = '', second = '', third] = parts;
   switch (first) {
-    case 'data':
-    case 'labels': {
-      const tab = first === 'labels' ? 'letters' : oneOf(datasetTabs, third);
+    case 'data': {
+      const tab = oneOf(datasetTabs, third);
       return second === '' ? { kind: 'home' } : { kind: 'dataset', name: second, ...(tab && { tab }) };
     }
-    case 'labelling':
     case 'review': {
       const queue = oneOf(reviewQueues, third);
       return second === '' ? { kind: 'home' } : { kind: 'review', dataset: second, ...(queue && { queue }) };
@@ -77,18 +75,15 @@ export function parsePlace(hash: string): Place {
       return { kind: 'withdraw', dataset: second === '' ? null : second };
     case 'import':
       return { kind: 'import', id: second === '' ? null : second, page: oneOf(importPages, third) };
-    case 'models':
-      return { kind: 'settings' };
     case 'activity':
     case 'settings':
     case 'add-model':
-      return { kind: first };
     case 'trial':
+      return { kind: first };
     case 'new-simulation':
       return second === '' ? { kind: first } : { kind: 'new-simulation', dataset: second };
     case 'import-trial':
       return second === '' ? { kind: 'home' } : { kind: 'import-trial', run: second };
-    case 'office':
     case 'studies':
       return second === '' ? { kind: 'studies' } : { kind: 'study', id: second, tab: oneOf(studyTabs, third) };
     case 'new-study':
@@ -105,7 +100,6 @@ export function parsePlace(hash: string): Place {
       };
     case 'comparison':
       return second === '' ? { kind: 'home' } : { kind: first, id: second };
-    case 'compare':
     case 'runs':
       return second === '' ? { kind: 'home' } : { kind: 'run', id: second, ...(third === 'live' && { isLive: true }) };
     case 'paper':

@@ -1,4 +1,4 @@
-// Scripts written for a released version go on working: each command takes its flags, and each flag does what it did.
+// Scripts written for the last release keep working: each command takes its flags, and each flag does what it did.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -7,9 +7,6 @@ import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import type { DescribeError } from '../../common/ipc/contract.ts';
 import type { FailureRecord } from '../../common/schemas/results/run-record.ts';
 
-/** @deprecated Use `withoutFolders`. Earlier releases exported it under this name. */
-export const sanitiseMessage = withoutFolders;
-
 /** Writes to standard error, which the parent process keeps in its log. */
 function logBug(trace: string): void {
   process.stderr.write(`${trace}\n`);

@@ -149,7 +149,7 @@ test('a stray drag, a reload or a key press too many loses nothing, and an expor
     await page.reload();
     await see(page, position);
 
-    await page.evaluate((hash) => (window.location.hash = hash), '#/labelling/fields');
+    await page.evaluate((hash) => (window.location.hash = hash), '#/review/fields');
     await expect(page.locator('.form-values')).toBeVisible();
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('alert')).toContainText('You have not filled in');

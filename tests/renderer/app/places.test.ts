@@ -62,20 +62,8 @@ describe('routes', () => {
     );
   });
 
-  it.each([
-    ['#/runs', '#/home'],
-    ['#/compare/a/b', '#/runs/a'],
-    ['#/labels/x', '#/data/x/letters'],
-    ['#/trial/x', '#/new-simulation/x'],
-    ['#/data', '#/home'],
-    ['#/welcome', '#/home'],
-    ['#/models', '#/settings'],
-  ])('redirect %s from an earlier release to %s', (old, now) => {
-    expect(places.formatPlace(places.parsePlace(old))).toBe(now);
-  });
-
   it('fall back to Home, or to the default tab, for an unknown URL hash', () => {
-    for (const hash of ['', '#', '#/', '#/nowhere', '#///']) expect(places.parsePlace(hash)).toEqual({ kind: 'home' });
+    for (const hash of ['', '#', '#/', '#/nowhere', '#///', '#/runs', '#/data']) expect(places.parsePlace(hash)).toEqual({ kind: 'home' });
     expect(places.parsePlace('#/trust/nowhere')).toEqual({ kind: 'trust', tab: 'server' });
   });
 });

@@ -72,18 +72,18 @@ const withCard = (more: Partial<DatasetCard>) => [datasetEntry({ card: { ...data
 export const dataScenarios: readonly Scenario[] = [
   {
     name: 'labelling',
-    place: '#/labelling/discharge-letters-2021-24',
+    place: '#/review/discharge-letters-2021-24',
     state: () => withData({ registered: withCard({ toLabel }) }),
   },
   {
     name: 'labelling-curve',
-    place: '#/labelling/discharge-letters-2021-24',
+    place: '#/review/discharge-letters-2021-24',
     state: () => withData({ registered: withCard({ toLabel }) }),
     press: 'Learning curve…',
   },
   {
     name: 'labelling-several',
-    place: '#/labelling/discharge-letters-2021-24',
+    place: '#/review/discharge-letters-2021-24',
     state: () =>
       withData({
         registered: withCard({ labelled, task: 'multi-label' }),

@@ -60,7 +60,7 @@ function importing(): AppState {
 export const formScenarios: readonly Scenario[] = [
   { name: 'forms-import', place: '#/import/import-0123456789ab/fields', state: importing },
   { name: 'forms-editor', place: '#/import/import-0123456789ab/fields', state: importing, press: 'Define fields…' },
-  { name: 'forms-filling', place: `#/labelling/${dataset}`, state: withForms },
+  { name: 'forms-filling', place: `#/review/${dataset}`, state: withForms },
   { name: 'forms-dataset', place: `#/data/${dataset}`, state: withForms },
   { name: 'forms-training', place: `#/new-simulation/${dataset}`, state: withForms },
   { name: 'forms-new-study', place: `#/new-study/dataset/${dataset}`, state: withForms },

@@ -18,7 +18,7 @@ const labelled = {
 
 const scenario = (name: string, card: Partial<DatasetCard>, press?: string): Scenario => ({
   name,
-  place: `#/labels/${datasetEntry().card.dataset}`,
+  place: `#/data/${datasetEntry().card.dataset}/letters`,
   state: () =>
     withData({ registered: [datasetEntry({ card: { ...datasetEntry().card, recordId: 'note_id', ...card } })] }),
   ...(press === undefined ? {} : { press }),
