@@ -45,7 +45,6 @@ function nodeConfig(entries: Readonly<Record<string, string>>, format: 'es' | 'c
         output: {
           format,
           entryFileNames: format === 'cjs' ? '[name].cjs' : '[name].js',
-          // For each import of a `.js` file, Node parses the long `exports` of package.json (lib/internal/modules/package_json_reader.js).
           chunkFileNames: `chunk-[name]-[hash].${format === 'cjs' ? 'cjs' : 'mjs'}`,
         },
       },

@@ -33,7 +33,7 @@ function listen(federation: MaskedFederation): () => readonly string[] {
   });
   const note = vi.spyOn(transport, 'note').mockResolvedValue();
   const presence = new Presence(federation.clock);
-  presence.enter('h00', { transport, suite: 2 });
+  presence.enter('h00', transport);
   return () => {
     presence.announceWaiting(federation.coordinator.state, federation.coordinator.awaited());
     return note.mock.calls.flatMap(

@@ -245,8 +245,8 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
 ]);
 export type FederationMessage = z.infer<typeof federationMessageSchema>;
 
-/** The message kinds that peers using suite 1 of the channel do not understand. */
-export const laterMessages: ReadonlySet<FederationMessage['kind']> = new Set(['farewell', 'notice']);
+/** The message kinds that need a lasting connection, and so are not sent through Flower. */
+export const liveMessages: ReadonlySet<FederationMessage['kind']> = new Set(['farewell', 'notice']);
 export type FederationFrame = { readonly message: FederationMessage; readonly tensors: NamedTensors | null };
 
 const tensorRule: Record<FederationMessage['kind'], 'required' | 'optional' | 'none'> = {

@@ -77,8 +77,8 @@ export type CoordinatorEvent =
 export type OutgoingFrame = {
   readonly to: string;
   readonly frame: Uint8Array;
-  /** Set for a message that hospitals on an earlier release (channel suite 1) do not understand. It must not be sent to them. */
-  readonly isLater?: true;
+  /** Set for one of the `liveMessages`. */
+  readonly isLive?: true;
 };
 
 /** The result of one transition: the frames to send and the events that occurred, each in order. */

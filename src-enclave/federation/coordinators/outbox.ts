@@ -3,7 +3,7 @@
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import {
   encodeFrame,
-  laterMessages,
+  liveMessages,
   type FederationMessage,
   type RefusalCode,
 } from '../../common/wire/federation-messages.ts';
@@ -70,7 +70,7 @@ export class Outbox {
     if (recipients.length === 0) return;
     const frame = this.#frameOf(message, tensors);
     for (const to of recipients) {
-      this.#frames.push({ to, frame, ...(laterMessages.has(message.kind) ? { isLater: true } : {}) });
+      this.#frames.push({ to, frame, ...(liveMessages.has(message.kind) ? { isLive: true } : {}) });
       if (this.#participants.includes(to)) this.#exchange.add(to, { bytesDown: frame.length });
     }
   }

@@ -109,8 +109,6 @@ export type ParticipantEvent<TrainingEvent> =
 export type Conversation<TrainingEvent, Result> = (
   transport: Transport,
   signal: AbortSignal,
-  /** The cipher suite of the connection. Peers on suite 1 run an earlier release and understand fewer messages. */
-  suite?: 1 | 2,
 ) => AsyncGenerator<ParticipantEvent<TrainingEvent>, Result, void>;
 
 export class Participant<TrainingEvent> {

@@ -15,16 +15,19 @@ import type { StudyDatabase } from './study-database.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 
-export type Admitted = {
-  /** The hospital's name, or null for the study office. */
-  readonly hospital: string | null;
+type Device = {
   /** The public key of the peer's device, as 64 hexadecimal digits. */
   readonly deviceKey: string;
   readonly enrolmentSecret: Uint8Array;
-  /** A random id that the hospital's process generated. Null for the study office and for hospitals on an earlier release. */
-  readonly process: string | null;
+};
+export type AdmittedHospital = Device & {
+  readonly hospital: string;
+  /** A random id that the hospital's process generated. */
+  readonly process: string;
   readonly validates?: true | undefined;
 };
+/** The study office has no hospital's name. */
+export type Admitted = AdmittedHospital | (Device & { readonly hospital: null });
 
 type AdmissionOptions = {
   readonly terms: StudyTerms;
@@ -61,7 +64,7 @@ export class Admission {
           'The key does not belong to this study’s office. Start the server with the file created by cloister study.',
         );
       const enrolmentSecret = officeSecretOf(studySecret, claim.study);
-      return { hospital: null, deviceKey, enrolmentSecret, process: null };
+      return { hospital: null, deviceKey, enrolmentSecret };
     }
     const mayTakePart = everyoneIn(terms).includes(claim.hospital) || terms.mayAddHospitals === true;
     if (claim.study !== terms.id || !mayTakePart)
@@ -85,7 +88,7 @@ export class Admission {
       hospital: claim.hospital,
       deviceKey,
       enrolmentSecret,
-      process: claim.process ?? null,
+      process: claim.process,
       validates: claim.validates,
     };
   }

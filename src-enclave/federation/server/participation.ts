@@ -38,11 +38,11 @@ export function participationNotes(terms: StudyTerms, history: StudyHistory, pre
     const all = participationIn(record, state.previous.round);
     for (const hospital of hospitals) {
       const connection = presence.of(hospital);
-      if (connection?.suite !== 2) continue;
+      if (connection === undefined) continue;
       const participation = ownParticipation(record, all, hospital);
       const note: WaitNote = { hospitals: [], others: 0, sinceMs: 0, deadlineMs: null, participation };
       // A hospital that has lost its connection is told again when it reconnects.
-      connection.transport.note(Buffer.from(JSON.stringify(note))).catch(() => {});
+      connection.note(Buffer.from(JSON.stringify(note))).catch(() => {});
     }
   };
 }

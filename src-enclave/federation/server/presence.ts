@@ -15,11 +15,6 @@ const longWaitMs = 3000;
 const maxNamed = 5;
 
 type Heard = { readonly atMs: number; readonly progress: ProgressNote | null };
-type Connection = {
-  readonly transport: TransferTransport;
-  /** The channel suite of the connection. Peers that use suite 1 support fewer messages. */
-  readonly suite: 1 | 2;
-};
 
 type HospitalStatus = {
   readonly hospital: string;
@@ -30,16 +25,16 @@ type HospitalStatus = {
 
 export class Presence {
   readonly #clock: Clock;
-  readonly #connected = new Map<string, Connection>();
+  readonly #connected = new Map<string, TransferTransport>();
   readonly #heard = new Map<string, Heard>();
   /** For each hospital, the id of the process that was admitted last, and the ids of the processes that it replaced. */
   readonly #processes = new Map<string, { readonly current: string; readonly replaced: ReadonlySet<string> }>();
   /** The wait notice that was last sent on each connection. */
-  readonly #lastWaitNotice = new WeakMap<Connection, string>();
+  readonly #lastWaitNotice = new WeakMap<TransferTransport, string>();
   /** The departed hospitals that each connection has already been told about. */
-  readonly #notifiedDepartures = new WeakMap<Connection, readonly string[]>();
+  readonly #notifiedDepartures = new WeakMap<TransferTransport, readonly string[]>();
   /** What each connection was last told about its own lateness. */
-  readonly #notifiedLateness = new WeakMap<Connection, string>();
+  readonly #notifiedLateness = new WeakMap<TransferTransport, string>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -49,7 +44,7 @@ export class Presence {
     return [...this.#connected.keys()];
   }
 
-  of(hospital: string): Connection | undefined {
+  of(hospital: string): TransferTransport | undefined {
     return this.#connected.get(hospital);
   }
 
@@ -59,11 +54,10 @@ export class Presence {
 
   /**
    * Detects a copied key. If a replaced process reconnects while its replacement is still connected, they must be two computers.
-   * @param process The random id of the hospital's process. Null for a hospital on an earlier release, which sends none.
+   * @param process The random id of the hospital's process.
    * @throws Failure folder-copied.
    */
-  expectAlone(hospital: string, process: string | null): void {
-    if (process === null) return;
+  expectAlone(hospital: string, process: string): void {
     const known = this.#processes.get(hospital);
     if (known?.replaced.has(process) === true && this.#connected.has(hospital))
       throw new Failure(
@@ -76,7 +70,7 @@ export class Presence {
   }
 
   /** Registers a hospital's connection and closes its previous one. */
-  enter(hospital: string, connection: Connection): void {
+  enter(hospital: string, connection: TransferTransport): void {
     this.close(hospital);
     this.#connected.set(hospital, connection);
     this.hear(hospital);
@@ -116,17 +110,13 @@ export class Presence {
       const own = lateness.get(hospital);
       const news = `${own?.missed} ${own?.state}`;
       const late = news === this.#notifiedLateness.get(connection) ? undefined : own;
-      if (
-        connection.suite === 1 ||
-        (left.length === 0 && !late && text === (this.#lastWaitNotice.get(connection) ?? overText))
-      )
+      if (left.length === 0 && !late && text === (this.#lastWaitNotice.get(connection) ?? overText))
         continue;
       this.#lastWaitNotice.set(connection, text);
       this.#notifiedDepartures.set(connection, [...known, ...left]);
       if (late) this.#notifiedLateness.set(connection, news);
       // A failed send is ignored, because a hospital that lost its connection gets the notice again when it rejoins.
-      connection.transport
-        .note(Buffer.from(JSON.stringify({ ...note, late, ...(left.length > 0 && { left }) })))
+      connection.note(Buffer.from(JSON.stringify({ ...note, late, ...(left.length > 0 && { left }) })))
         .catch(() => {});
     }
   }
@@ -154,6 +144,6 @@ export class Presence {
 
   /** Marks the hospital as disconnected, unless a newer connection has replaced this one. */
   ended(hospital: string, transport: Transport): void {
-    if (this.#connected.get(hospital)?.transport === transport) this.#connected.delete(hospital);
+    if (this.#connected.get(hospital) === transport) this.#connected.delete(hospital);
   }
 }

@@ -65,14 +65,14 @@ export class StandingNotes {
     };
     for (const hospital of hospitals) {
       const connection = presence.of(hospital);
-      if (connection?.suite !== 2) continue;
+      if (connection === undefined) continue;
       const standing = left.includes(hospital) ? { ...common, openUse: openUseOf(terms, state, hospital) } : common;
       const note: WaitNote = { hospitals: [], others: 0, sinceMs: 0, deadlineMs: null, standing };
       const text = JSON.stringify(note);
       if (this.#sent.get(connection) === text) continue;
       this.#sent.set(connection, text);
       // A hospital that has lost its connection is told again when it reconnects.
-      connection.transport.note(Buffer.from(text)).catch(() => {});
+      connection.note(Buffer.from(text)).catch(() => {});
     }
   }
 }

@@ -27,8 +27,7 @@ import type { PadShortage } from '../../common/schemas/study/pad-use.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { frameBytesUpperBound } from '../../common/wire/tensor-frame.ts';
 import { maxPartBytes } from '../../ml/training/activations/cut-parts.ts';
-import { Admission, type Admitted } from './admission.ts';
-import { releaseCheck } from './release-check.ts';
+import { Admission, type Admitted, type AdmittedHospital } from './admission.ts';
 import { ServerLayers, serverLayersId } from './server-layers.ts';
 import { HiddenStates } from './hidden-states.ts';
 import { ServerPads } from './server-pads.ts';
@@ -244,7 +243,7 @@ export class StudyServer {
       const session = await runHandshake(pipe, handshake, withinMs);
       const { hospital } = session.peer;
       if (hospital !== null) {
-        this.#admit(hospital, session.peer);
+        this.#admit(session.peer);
         // Close any earlier connection, because a pad book can be open only once at a time.
         this.#presence.close(hospital);
       }
@@ -262,7 +261,7 @@ export class StudyServer {
           deltas: new DeltaFiles(this.#options.folder),
           applyOrder: (order) => this.#applyOrder(order),
         });
-      else await this.#serveHospital(hospital, connection, session);
+      else await this.#serveHospital(hospital, connection, session.peer);
     } finally {
       given.close();
       await pad?.close();
@@ -281,7 +280,7 @@ export class StudyServer {
   }
 
   /** Enrols a hospital. This must follow the handshake, in which the hospital proves that it has the invitation's secret. */
-  #admit(hospital: string, { deviceKey, process, validates }: Admitted): void {
+  #admit({ hospital, deviceKey, process, validates }: AdmittedHospital): void {
     const isNew = !this.#places().some((place) => place.hospital === hospital);
     this.#admission.enrol(hospital, deviceKey);
     this.#presence.expectAlone(hospital, process);
@@ -370,7 +369,7 @@ export class StudyServer {
   async #serveHospital(
     hospital: string,
     connection: AttestedConnection<Admitted>,
-    { peer, suite }: Pick<Session<Admitted>, 'peer' | 'suite'>,
+    peer: Admitted,
   ): Promise<void> {
     const { terms, serverLayers: work, initialAdapter, log } = this.#options;
     const partials = this.#partials.get(hospital) ?? new PartialTransfers();
@@ -381,7 +380,7 @@ export class StudyServer {
     const options = { ...this.#transferOptions(peer), partials, largestBytes, onNote };
     const transport = new TransferTransport(connection, options);
     for (const part of [this.#counts, this.#keys]) part.forget(hospital);
-    this.#presence.enter(hospital, { transport, suite });
+    this.#presence.enter(hospital, transport);
     this.#tellParticipation(this.#rounds.state, [hospital]);
     this.#standing.tell([hospital]);
     log('hospital-connected', { hospital });
@@ -403,8 +402,6 @@ export class StudyServer {
     const delta = deltaReply(frame, this.#options, this.isFinished ? this.#rounds.coordinator.adapter : null);
     if (delta !== null) return this.#sendTo(hospital, delta);
     if (this.#keys.receive(hospital, frame) || this.#counts.receive(hospital, frame)) return;
-    const check = releaseCheck(this.#options.terms, frame);
-    if (check !== null) this.#sendTo(hospital, check);
     if (this.#serverLayers === null) this.#rounds.receive(hospital, frame);
     else await this.#serverLayers.receive(hospital, frame);
   }
@@ -440,15 +437,13 @@ export class StudyServer {
     this.#send(frame);
   }
 
-  #send({ to, frame, isLater }: OutgoingFrame): void {
+  #send({ to, frame }: OutgoingFrame): void {
     if (this.#serverLayers !== null) return this.#serverLayers.take(frame);
-    // Hospitals on an earlier release (channel suite 1) do not understand this message.
-    if (isLater === true && this.#presence.of(to)?.suite === 1) return;
     this.#sendTo(to, frame);
   }
 
   #sendTo(to: string, frame: Uint8Array): void {
-    const transport = this.#presence.of(to)?.transport;
+    const transport = this.#presence.of(to);
     // A hospital that lost its connection is sent the message again when it rejoins.
     transport?.send(frame).catch(() => transport.close());
   }

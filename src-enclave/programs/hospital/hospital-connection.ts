@@ -14,7 +14,6 @@ import { AttestedConnection, handshakeMs, runHandshake } from '../../security/ch
 import { makeDeviceEvidence } from '../../security/channel/device-evidence.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import { ClientHandshake, policyIdOf, type Session } from '../../security/channel/handshake.ts';
-import type { Suite } from '../../security/channel/key-schedule.ts';
 import { transferKeyOf } from '../../security/channel/invitation.ts';
 import type { PadBook } from '../../security/channel/pad-book.ts';
 import { requestRenewal, readRenewal } from '../../security/channel/policy-renewal.ts';
@@ -118,7 +117,6 @@ const unauthenticatedCodes = new Set<string>([
   'message-unexpected',
   'pad-other-book',
   'policy-refused',
-  'version-talked-down',
   'version-unsupported',
 ]);
 const maxRefusals = 3;
@@ -158,8 +156,6 @@ export class HospitalConnection<Event, Result = NamedTensors> {
   #policy: string;
   /** A random id of this process. Two ids in use at once with the same device key tell the server that there are two computers. */
   readonly #process = randomBytes(16).toString('base64');
-  /** The protocol suite. It falls back to 1 if the server says that it supports no other, as earlier versions of Cloister do. */
-  #suite: Suite = 2;
 
   constructor(options: HospitalConnectionOptions<Event, Result>) {
     this.#options = options;
@@ -173,8 +169,8 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     await this.#options.gate.report(clear('row-count'), () => this.#note?.(note));
   }
 
-  readonly #takePart: Conversation<Event, Result> = (transport, signal, suite) =>
-    this.#options.takePart(this.#options.gate.guard(transport), signal, suite);
+  readonly #takePart: Conversation<Event, Result> = (transport, signal) =>
+    this.#options.takePart(this.#options.gate.guard(transport), signal);
 
   /** Asks the server for a fresh attestation now, if connected. */
   checkServer(): void {
@@ -237,18 +233,15 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     const { pipe, clockSkewMs, prove } = await connect(invitation.server, signal);
     let pad: PadBook | null = null;
     try {
-      const handshake = new ClientHandshake<VerifiedServer>(
-        {
+      const handshake = new ClientHandshake<VerifiedServer>({
           policyId: policyIdOf(Buffer.from(policy, 'utf8')),
           makeEvidence: async (reportData) =>
             this.#claim(reportData, invitation.terms.attestsHospitals && (await prove?.(reportData))),
           verifyPeer: async (evidence, reportData) => await check(evidence, reportData, clockSkewMs),
           enrolmentSecret,
-        },
-        this.#suite,
-      );
+        });
       const withinMs = AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]);
-      const session = await this.#handshake(pipe, handshake, withinMs);
+      const session = await runHandshake(pipe, handshake, withinMs);
       yield { kind: 'verified', proved: session.peer, isAgain: this.#hasVerified };
       this.#hasVerified = true;
       pad = openPad === null ? null : await openPad();
@@ -296,7 +289,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         transport.note(Buffer.from(JSON.stringify(note))).catch(() => {});
       };
       try {
-        return yield* this.#takePart(transport, signal, session.suite);
+        return yield* this.#takePart(transport, signal);
       } finally {
         this.#note = null;
         this.#checkNow = null;
@@ -305,22 +298,6 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     } finally {
       pipe.close();
       await pad?.close();
-    }
-  }
-
-  /** Performs the handshake. If the server needs a different protocol suite, remembers it for the next attempt. */
-  async #handshake(
-    pipe: Transport,
-    handshake: ClientHandshake<VerifiedServer>,
-    signal: AbortSignal,
-  ): Promise<Session<VerifiedServer>> {
-    try {
-      return await runHandshake(pipe, handshake, signal);
-    } catch (error) {
-      if (error instanceof ChannelError && error.code === 'version-talked-down') this.#suite = 2;
-      if (this.#suite === 1 || !(error instanceof Failure && error.code === 'channel-refused')) throw error;
-      this.#suite = 1;
-      throw failureFor(error.code, 'serverProtocolOlder', {}, { cause: error });
     }
   }
 
@@ -354,8 +331,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       nonce: invitation.nonce,
       ...(invitation.validates && { validates: true }),
       device: Buffer.from(evidence).toString('base64'),
-      // Earlier servers reject fields that they do not know.
-      ...(this.#suite === 1 ? {} : { process: this.#process }),
+      process: this.#process,
       ...(machine && { machine: Buffer.from(machine).toString('utf8') }),
     };
     return new Uint8Array(Buffer.from(JSON.stringify(claim)));

@@ -148,14 +148,13 @@ class HospitalRun {
   async *#train(
     transport: Transport,
     signal: AbortSignal,
-    suite?: 1 | 2,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
     const terms = decodeTerms(this.#invitation.terms);
     const link = await this.#exchangeKeys(transport, signal);
     yield* this.#counts.beforeTraining(link, signal);
     return yield* terms.mode === 'split'
       ? this.#withHiddenStates(terms, link.transport, signal)
-      : this.#inRounds(link, signal, suite === 2);
+      : this.#inRounds(link, signal);
   }
 
   /** Runs the protocol to completion, reconnecting when the connection drops. */
@@ -204,11 +203,10 @@ class HospitalRun {
   #inRounds(
     { transport, credentials: { peersSecret, membership } }: KeyedLink,
     signal: AbortSignal,
-    hasFarewell: boolean,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors, void> {
     const { hospital, terms } = this.#invitation;
     const participant = new Participant<LocalEvent>({
-      hasFarewell,
+      hasFarewell: terms.flower === undefined,
       id: hospital,
       transport,
       termsHash: termsHash(terms),

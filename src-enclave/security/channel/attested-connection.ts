@@ -167,7 +167,7 @@ export class AttestedConnection<Peer> {
   }
 
   #freshReportData(nonce: Uint8Array): Uint8Array {
-    return freshReportData(this.#session.suite, this.#session.exporter, nonce);
+    return freshReportData(this.#session.exporter, nonce);
   }
 
   #seal(what: number, content: Uint8Array): Uint8Array {

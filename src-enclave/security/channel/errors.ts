@@ -7,8 +7,6 @@ const errorMessages = {
   'message-unexpected': 'The other computer sent an unexpected message. The connection was closed.',
   'version-unsupported':
     'The other computer uses a different protocol version. Use the same version of Cloister on both computers.',
-  'version-talked-down':
-    'The connection was closed because it was forced to an older protocol version than both computers support (a downgrade attack).',
   'policy-mismatch': 'The other computer expects a different attestation policy. Get the study’s current policy.',
   'key-exchange-invalid': 'The other computer sent an invalid key during the key exchange. The connection was closed.',
   'evidence-forged': 'The other computer’s attestation evidence was altered in transit. The connection was closed.',

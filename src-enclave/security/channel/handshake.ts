@@ -9,28 +9,23 @@
 import { expectBytes } from '../../common/base/expect.ts';
 import { createCipheriv, createDecipheriv, createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { ChannelError, expectPeer } from './errors.ts';
-import { answerShare, clientShare, shareBytes, type ClientShare } from './key-agreement.ts';
+import { answerShare, clientShare, shareBytes } from './key-agreement.ts';
 import {
   finishedMac,
   handshakeKey,
   otherRole,
   reportData,
   sessionSecrets,
+  suite,
   transcriptHash,
   type Role,
   type SessionSecrets,
-  type Suite,
 } from './key-schedule.ts';
 import { RecordReader, RecordWriter } from './records.ts';
 
 const type = { clientHello: 1, serverHello: 2, evidence: 3, finished: 4 } as const;
 const nonceBytes = 32;
 const policyIdBytes = 32;
-/**
- * Downgrade protection, as in RFC 8446, section 4.1.3. A server that supports suite 2 ends its nonce with these bytes when it is greeted in
- * suite 1. The evidence covers the nonce, so an attacker cannot make two sides that support suite 2 use suite 1.
- */
-const downgradeSentinel = Buffer.from('cloister', 'latin1');
 
 /** Returns the ID by which both sides refer to a policy: the SHA-256 hash of its file's exact bytes. */
 export function policyIdOf(file: Uint8Array): Uint8Array {
@@ -48,7 +43,6 @@ const macBytes = 48;
 const maxEvidenceBytes = 1 << 18;
 
 export type Session<Peer> = {
-  readonly suite: Suite;
   readonly peer: Peer;
   readonly writer: RecordWriter;
   readonly reader: RecordReader;
@@ -73,19 +67,11 @@ type HandshakeStep<Peer> = {
   readonly session: Session<Peer> | null;
 };
 
-function helloOf(
-  kind: number,
-  suite: Suite,
-  nonce: Uint8Array,
-  share: Uint8Array,
-  policyId: Uint8Array | null,
-): Uint8Array {
-  return Buffer.concat([Buffer.from([kind, 0, suite]), nonce, share, policyId ?? new Uint8Array()]);
+function helloOf(kind: number, share: Uint8Array, policyId: Uint8Array | null): Uint8Array {
+  return Buffer.concat([Buffer.from([kind, 0, suite]), randomBytes(nonceBytes), share, policyId ?? new Uint8Array()]);
 }
 
 type Hello = {
-  readonly suite: Suite;
-  readonly nonce: Uint8Array;
   readonly share: Uint8Array;
   /** The client's policy ID. Empty in the server's hello. */
   readonly policyId: Uint8Array;
@@ -94,17 +80,11 @@ type Hello = {
 function readHello(message: Uint8Array, role: Role): Hello {
   expectPeer(message[0] === (role === 'client' ? type.clientHello : type.serverHello), 'message-unexpected');
   expectPeer(message.length >= 3, 'message-malformed');
-  const suite = ((message[1] ?? 0) << 8) + (message[2] ?? 0);
-  expectPeer(suite === 1 || suite === 2, 'version-unsupported');
+  expectPeer(message[1] === 0 && message[2] === suite, 'version-unsupported');
   const shareAt = 3 + nonceBytes;
-  const policyAt = shareAt + shareBytes[suite][role];
+  const policyAt = shareAt + shareBytes[role];
   expectPeer(message.length === policyAt + (role === 'client' ? policyIdBytes : 0), 'message-malformed');
-  return {
-    suite,
-    nonce: message.slice(3, shareAt),
-    share: message.slice(shareAt, policyAt),
-    policyId: message.slice(policyAt),
-  };
+  return { share: message.slice(shareAt, policyAt), policyId: message.slice(policyAt) };
 }
 
 /** Encrypts evidence. The all-zero nonce is safe because each key is used once, in one direction. */
@@ -143,12 +123,10 @@ function checkFinished(message: Uint8Array, secrets: SessionSecrets, role: Role)
 
 function sessionOf<Peer>(
   role: Role,
-  { suite }: HandshakeState,
   { records, exporter }: SessionSecrets,
   peer: Peer,
 ): Session<Peer> {
   return {
-    suite,
     peer,
     writer: new RecordWriter(role, records[role]),
     reader: new RecordReader(role, records[otherRole(role)]),
@@ -158,16 +136,15 @@ function sessionOf<Peer>(
 
 /** The state that both sides share once the hellos have been exchanged. */
 type HandshakeState = {
-  readonly suite: Suite;
   readonly transcript: Uint8Array;
   readonly secret: Uint8Array;
   readonly shares: Readonly<Record<Role, Uint8Array>>;
 };
 
-const keyFor = ({ suite, secret, transcript }: HandshakeState, role: Role): Uint8Array =>
-  handshakeKey(suite, secret, transcript, role);
-const dataFor = ({ suite, transcript, shares }: HandshakeState, role: Role): Uint8Array =>
-  reportData(suite, role, transcript, shares[role]);
+const keyFor = ({ secret, transcript }: HandshakeState, role: Role): Uint8Array =>
+  handshakeKey(secret, transcript, role);
+const dataFor = ({ transcript, shares }: HandshakeState, role: Role): Uint8Array =>
+  reportData(role, transcript, shares[role]);
 
 abstract class Handshake<Peer> {
   protected readonly options: HandshakeOptions<Peer>;
@@ -207,38 +184,26 @@ abstract class Handshake<Peer> {
 const waiting = { send: [], session: null } as const;
 
 export class ClientHandshake<Peer> extends Handshake<Peer> {
-  readonly #suite: Suite;
-  readonly #share: ClientShare;
+  readonly #share = clientShare();
   #hello: Uint8Array | null = null;
   #agreed: HandshakeState | null = null;
   #secrets: SessionSecrets | null = null;
   #peer: { readonly verified: Peer } | null = null;
   #isDone = false;
 
-  /** @param suite Pass 1 for a server that has reported that it supports no later suite. */
-  constructor(options: HandshakeOptions<Peer>, suite: Suite = 2) {
-    super(options);
-    this.#suite = suite;
-    this.#share = clientShare(suite);
-  }
-
   start(): Uint8Array {
     if (this.#hello !== null) throw new TypeError('the handshake has already started');
     const { policyId } = this.options;
-    this.#hello = helloOf(type.clientHello, this.#suite, randomBytes(nonceBytes), this.#share.bytes, policyId);
+    this.#hello = helloOf(type.clientHello, this.#share.bytes, policyId);
     return Uint8Array.from(this.#hello);
   }
 
   protected override async step(message: Uint8Array): Promise<HandshakeStep<Peer>> {
     expectPeer(this.#hello !== null && !this.#isDone, 'message-unexpected');
     if (this.#agreed === null) {
-      const { suite, nonce, share } = readHello(message, 'server');
-      expectPeer(suite === this.#suite, 'version-unsupported');
-      const isTalkedDown = suite === 1 && downgradeSentinel.equals(nonce.subarray(-downgradeSentinel.length));
-      expectPeer(!isTalkedDown, 'version-talked-down');
+      const { share } = readHello(message, 'server');
       this.#agreed = {
-        suite,
-        transcript: transcriptHash(suite, this.#hello, message),
+        transcript: transcriptHash(this.#hello, message),
         secret: this.#share.agree(share),
         shares: { client: this.#share.bytes, server: share },
       };
@@ -248,7 +213,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
     checkFinished(message, this.#secrets, 'server');
     expectPeer(this.#peer !== null, 'message-unexpected');
     this.#isDone = true;
-    return { send: [], session: sessionOf('client', this.#agreed, this.#secrets, this.#peer.verified) };
+    return { send: [], session: sessionOf('client', this.#secrets, this.#peer.verified) };
   }
 
   async #verifyServer(agreed: HandshakeState, message: Uint8Array): Promise<HandshakeStep<Peer>> {
@@ -258,7 +223,7 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
     this.#peer = { verified: peer };
     const own = await makeEvidence(dataFor(agreed, 'client'));
     const evidence = { client: own, server: theirs };
-    this.#secrets = sessionSecrets(agreed.suite, agreed.secret, agreed.transcript, evidence, this.secretOf(peer));
+    this.#secrets = sessionSecrets(agreed.secret, agreed.transcript, evidence, this.secretOf(peer));
     return {
       send: [sealEvidence(keyFor(agreed, 'client'), own), finishedMessage(this.#secrets, 'client')],
       session: null,
@@ -267,18 +232,11 @@ export class ClientHandshake<Peer> extends Handshake<Peer> {
 }
 
 export class ServerHandshake<Peer> extends Handshake<Peer> {
-  readonly #latest: Suite;
   #agreed: HandshakeState | null = null;
   #own: Uint8Array | null = null;
   #secrets: SessionSecrets | null = null;
   #peer: { readonly verified: Peer } | null = null;
   #isDone = false;
-
-  /** @param latest The newest suite to support. With 1, the server behaves like the first version of Cloister. */
-  constructor(options: HandshakeOptions<Peer>, latest: Suite = 2) {
-    super(options);
-    this.#latest = latest;
-  }
 
   protected override async step(message: Uint8Array): Promise<HandshakeStep<Peer>> {
     expectPeer(!this.#isDone, 'message-unexpected');
@@ -288,8 +246,8 @@ export class ServerHandshake<Peer> extends Handshake<Peer> {
       const peer = await this.options.verifyPeer(theirs, dataFor(this.#agreed, 'client'));
       this.#peer = { verified: peer };
       const evidence = { client: theirs, server: this.#own };
-      const { suite, secret, transcript } = this.#agreed;
-      this.#secrets = sessionSecrets(suite, secret, transcript, evidence, this.secretOf(peer));
+      const { secret, transcript } = this.#agreed;
+      this.#secrets = sessionSecrets(secret, transcript, evidence, this.secretOf(peer));
       return waiting;
     }
     checkFinished(message, this.#secrets, 'client');
@@ -297,24 +255,21 @@ export class ServerHandshake<Peer> extends Handshake<Peer> {
     this.#isDone = true;
     return {
       send: [finishedMessage(this.#secrets, 'server')],
-      session: sessionOf('server', this.#agreed, this.#secrets, this.#peer.verified),
+      session: sessionOf('server', this.#secrets, this.#peer.verified),
     };
   }
 
   async #greet(message: Uint8Array): Promise<HandshakeStep<Peer>> {
-    const { suite, share, policyId } = readHello(message, 'client');
-    expectPeer(suite <= this.#latest, 'version-unsupported');
+    const { share, policyId } = readHello(message, 'client');
     const known = [this.options.policyId, ...(this.options.otherPolicyIds ?? [])];
     expectPeer(
       known.some((id) => timingSafeEqual(policyId, id)),
       'policy-mismatch',
     );
-    const { bytes, secret } = answerShare(suite, share);
-    const nonce = randomBytes(nonceBytes);
-    if (suite < this.#latest) downgradeSentinel.copy(nonce, nonceBytes - downgradeSentinel.length);
-    const own = helloOf(type.serverHello, suite, nonce, bytes, null);
-    const transcript = transcriptHash(suite, message, own);
-    const agreed: HandshakeState = { suite, transcript, secret, shares: { client: share, server: bytes } };
+    const { bytes, secret } = answerShare(share);
+    const own = helloOf(type.serverHello, bytes, null);
+    const transcript = transcriptHash(message, own);
+    const agreed: HandshakeState = { transcript, secret, shares: { client: share, server: bytes } };
     const evidence = await this.options.makeEvidence(dataFor(agreed, 'server'));
     this.#agreed = agreed;
     this.#own = evidence;

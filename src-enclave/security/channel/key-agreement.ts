@@ -4,7 +4,6 @@
 import { createPublicKey, diffieHellman, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { ml_kem768 as mlKem } from '@noble/post-quantum/ml-kem.js';
 import { ChannelError, expectPeer } from './errors.ts';
-import type { Suite } from './key-schedule.ts';
 
 const secretBytes = 32;
 const x25519Bytes = 32;
@@ -14,13 +13,10 @@ const x25519Prefix = Buffer.from('302a300506032b656e032100', 'hex');
 const encapsulationKeyBytes = 1184;
 const ciphertextBytes = 1088;
 
-/** The size of each side's key share: its X25519 key and, in suite 2, the client's ML-KEM key or the server's ML-KEM ciphertext. */
-export const shareBytes: Readonly<Record<Suite, { readonly client: number; readonly server: number }>> = {
-  1: { client: x25519Bytes, server: x25519Bytes },
-  2: { client: x25519Bytes + encapsulationKeyBytes, server: x25519Bytes + ciphertextBytes },
-};
+/** The size of each side's key share: its X25519 key, and the client's ML-KEM key or the server's ML-KEM ciphertext. */
+export const shareBytes = { client: x25519Bytes + encapsulationKeyBytes, server: x25519Bytes + ciphertextBytes };
 
-export type ClientShare = {
+type ClientShare = {
   readonly bytes: Uint8Array;
   /**
    * Derives the shared secret from the server's key share.
@@ -29,9 +25,8 @@ export type ClientShare = {
   readonly agree: (server: Uint8Array) => Uint8Array;
 };
 
-export function clientShare(suite: Suite): ClientShare {
+export function clientShare(): ClientShare {
   const own = createX25519();
-  if (suite === 1) return { bytes: own.bytes, agree: (server) => sharedX25519(own.privateKey, server) };
   const { publicKey, secretKey } = mlKem.keygen();
   return {
     bytes: Buffer.concat([own.bytes, publicKey]),
@@ -48,12 +43,10 @@ export function clientShare(suite: Suite): ClientShare {
  * @throws ChannelError key-exchange-invalid.
  */
 export function answerShare(
-  suite: Suite,
   client: Uint8Array,
 ): { readonly bytes: Uint8Array; readonly secret: Uint8Array } {
   const own = createX25519();
   const classic = sharedX25519(own.privateKey, client.subarray(0, x25519Bytes));
-  if (suite === 1) return { bytes: own.bytes, secret: classic };
   const { cipherText, sharedSecret } = encapsulated(client.subarray(x25519Bytes));
   return { bytes: Buffer.concat([own.bytes, cipherText]), secret: Buffer.concat([sharedSecret, classic]) };
 }

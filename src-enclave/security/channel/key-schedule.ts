@@ -6,9 +6,9 @@ import { createHash, createHmac, hkdfSync } from 'node:crypto';
 export type Role = 'client' | 'server';
 export const otherRole = (role: Role): Role => (role === 'client' ? 'server' : 'client');
 
-/** Suite 1 uses X25519 only; suite 2 uses X25519 and ML-KEM-768. The number is part of every label, so the suites never share a key. */
-export type Suite = 1 | 2;
-const labelOf = (suite: Suite): string => `cloister/${suite}`;
+/** The number of the cipher suite, X25519 with ML-KEM-768. It is part of every label, so that no other suite could share a key. */
+export const suite = 2;
+const label = `cloister/${suite}`;
 const hashBytes = 48;
 const keyBytes = 32;
 function hashOf(...parts: readonly (Uint8Array | string)[]): Buffer {
@@ -24,15 +24,15 @@ function hashOf(...parts: readonly (Uint8Array | string)[]): Buffer {
 }
 
 /** Returns the 48-byte hash of both hellos, exactly as they were sent. */
-export function transcriptHash(suite: Suite, clientHello: Uint8Array, serverHello: Uint8Array): Uint8Array {
-  return hashOf(labelOf(suite), clientHello, serverHello);
+export function transcriptHash(clientHello: Uint8Array, serverHello: Uint8Array): Uint8Array {
+  return hashOf(label, clientHello, serverHello);
 }
 
 /** Returns the 64 bytes to which evidence must be bound. This size fits the report data field of SGX, TDX and SEV-SNP. */
-export function reportData(suite: Suite, role: Role, transcript: Uint8Array, ownEphemeral: Uint8Array): Uint8Array {
+export function reportData(role: Role, transcript: Uint8Array, ownEphemeral: Uint8Array): Uint8Array {
   const length = Buffer.from([role.length]);
   return createHash('sha512')
-    .update(`${labelOf(suite)} report`)
+    .update(`${label} report`)
     .update(length)
     .update(role)
     .update(transcript)
@@ -40,13 +40,13 @@ export function reportData(suite: Suite, role: Role, transcript: Uint8Array, own
     .digest();
 }
 
-function expand(suite: Suite, key: Uint8Array, salt: Uint8Array, info: string, length: number): Uint8Array {
-  return new Uint8Array(hkdfSync('sha384', key, salt, `${labelOf(suite)} ${info}`, length));
+function expand(key: Uint8Array, salt: Uint8Array, info: string, length: number): Uint8Array {
+  return new Uint8Array(hkdfSync('sha384', key, salt, `${label} ${info}`, length));
 }
 
 /** Derives the key that protects one side's evidence from passive eavesdroppers. */
-export function handshakeKey(suite: Suite, secret: Uint8Array, transcript: Uint8Array, role: Role): Uint8Array {
-  return expand(suite, secret, transcript, `handshake ${role}`, keyBytes);
+export function handshakeKey(secret: Uint8Array, transcript: Uint8Array, role: Role): Uint8Array {
+  return expand(secret, transcript, `handshake ${role}`, keyBytes);
 }
 
 export type SessionSecrets = {
@@ -61,7 +61,6 @@ export type SessionSecrets = {
 
 /** @param enrolmentSecret The invitation's secret, if there is one. Only a side that knows it derives the same keys. */
 export function sessionSecrets(
-  suite: Suite,
   secret: Uint8Array,
   transcript: Uint8Array,
   evidence: Readonly<Record<Role, Uint8Array>>,
@@ -70,21 +69,21 @@ export function sessionSecrets(
   const bound = hashOf(transcript, hashOf(evidence.client), hashOf(evidence.server));
   const material = enrolmentSecret === null ? secret : Buffer.concat([secret, enrolmentSecret]);
   const both = (info: string, length: number) => ({
-    client: expand(suite, material, bound, `${info} client`, length),
-    server: expand(suite, material, bound, `${info} server`, length),
+    client: expand(material, bound, `${info} client`, length),
+    server: expand(material, bound, `${info} server`, length),
   });
   return {
     bound,
     finished: both('finished', hashBytes),
     records: both('records', keyBytes),
-    exporter: expand(suite, material, bound, 'exporter', keyBytes),
+    exporter: expand(material, bound, 'exporter', keyBytes),
   };
 }
 
 /** Returns the report data for re-attestation. The exporter binds it to this session, and the nonce makes it fresh. */
-export function freshReportData(suite: Suite, exporter: Uint8Array, nonce: Uint8Array): Uint8Array {
+export function freshReportData(exporter: Uint8Array, nonce: Uint8Array): Uint8Array {
   return createHash('sha512')
-    .update(`${labelOf(suite)} report again`)
+    .update(`${label} report again`)
     .update(exporter)
     .update(nonce)
     .digest();

@@ -165,7 +165,7 @@ export class FlowerSteps {
 
   #queue({ frames }: Pick<CoordinatorStep, 'frames'>): void {
     const lines = new Map([...this.#lines.values()].map((line) => [line.hospital, line]));
-    for (const { to, frame, isLater } of frames) if (!isLater) lines.get(to)?.waiting.push(frame);
+    for (const { to, frame, isLive } of frames) if (!isLive) lines.get(to)?.waiting.push(frame);
   }
 
   /** Takes the next waiting frames, up to the size of two adapters, because a node rejects messages that are much larger. */

@@ -132,6 +132,7 @@ export function toyHospital(server: () => StudyServer, join: ToyJoin): HospitalC
   return new HospitalConnection<never>({
     ...toyLink(server, join),
     takePart: takingPart({
+      hasFarewell: true,
       ...planOf(join.invitation),
       expectedShapes: shapesOf(initialAdapter),
       train: join.train ?? toyTrain,

@@ -6,10 +6,9 @@ import { describe, expect, it } from 'vitest';
 import { devicePublicBytes } from '../../../src-enclave/security/channel/device-evidence.ts';
 import { ChannelError } from '../../../src-enclave/security/channel/errors.ts';
 import { ClientHandshake, ServerHandshake } from '../../../src-enclave/security/channel/handshake.ts';
-import type { Suite } from '../../../src-enclave/security/channel/key-schedule.ts';
 import { connect, connected, device, options, policyId, type Tamper } from './parties.ts';
 
-const client = (change = {}, suite: Suite = 2) => new ClientHandshake(options(device(), change), suite);
+const client = (change = {}) => new ClientHandshake(options(device(), change));
 const server = (change = {}) => new ServerHandshake(options(device(), change));
 const flipped = (message: Uint8Array, at: number): Uint8Array => {
   const altered = Uint8Array.from(message);
@@ -35,19 +34,9 @@ describe('a handshake', () => {
     expect(sessions.client.reader.open(sessions.server.writer.seal(text))).toEqual(text);
   });
 
-  it('works in cipher suite 1 with a peer that supports only that suite', async () => {
-    const earlier = () => new ServerHandshake(options(device()), 1);
-    await expect(connect(client(), earlier())).rejects.toEqual(refusal('version-unsupported'));
-    const { client: one, server: two } = await connect(client({}, 1), earlier());
-    expect([one.suite, two.suite]).toEqual([1, 1]);
-    expect(one.exporter).toEqual(two.exporter);
-    expect((await connected()).client.suite).toBe(2);
-  });
-
-  it('refuses a downgrade, because the server’s supported suites are authenticated', async () => {
-    await expect(connect(client({}, 1), server())).rejects.toEqual(refusal('version-talked-down'));
-    const hidden: Tamper = altering('server', 0, (message) => flipped(message, 34));
-    await expect(connect(client({}, 1), server(), hidden)).rejects.toEqual(refusal('evidence-forged'));
+  it.each(['client', 'server'] as const)('refuses a %s that offers a suite without ML-KEM', async (role) => {
+    const withSuiteOne = altering(role, 0, (message) => Uint8Array.from(message).with(2, 1));
+    await expect(connect(client(), server(), withSuiteOne)).rejects.toEqual(refusal('version-unsupported'));
   });
 
   it('never gives the same keys twice', async () => {

@@ -8,5 +8,5 @@ type Options<TrainingEvent> = ConstructorParameters<typeof Participant<TrainingE
 export function takingPart<TrainingEvent>(
   options: Omit<Options<TrainingEvent>, 'transport'>,
 ): Conversation<TrainingEvent, NamedTensors> {
-  return (transport, signal, suite) => new Participant({ ...options, transport, hasFarewell: suite === 2 }).run(signal);
+  return (transport, signal) => new Participant({ ...options, transport }).run(signal);
 }

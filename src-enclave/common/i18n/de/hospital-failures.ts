@@ -40,8 +40,6 @@ export const hospitalFailures = {
     'Ein Schlüssel ({{kind}}) in diesem Ordner ist beschädigt. Stellen Sie ihn aus einer Sicherung wieder her, oder bitten Sie die Studienleitung, den Platz dieses Krankenhauses in der Studie freizugeben.',
   channelFailed:
     'Die verschlüsselte Verbindung zum Server ist fehlgeschlagen (technische Angabe: {{reason}}, {{code}}).',
-  serverProtocolOlder:
-    'Der Server verwendet eine ältere Protokollversion. Die Verbindung wird mit dieser Version neu aufgebaut.',
   padNotGiven:
     'Diese Studie verschlüsselt ihren Datenverkehr mit One-Time-Pads aus einem Schlüsselbuch. Wählen Sie das Schlüsselbuch dieses Krankenhauses mit $t(controls.changePad).',
   datasetForOtherTask:

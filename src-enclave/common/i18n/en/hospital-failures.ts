@@ -43,7 +43,6 @@ export const hospitalFailures = {
   hospitalKeyDamaged:
     'The {{kind}} key in this folder is damaged. Restore it from a backup, or ask the study office to free this hospital’s place in the study.',
   channelFailed: '{{reason}} ({{code}})',
-  serverProtocolOlder: 'The server uses an older protocol version. Reconnecting with that version.',
   padNotGiven:
     'This study encrypts its traffic with one-time pads from a pad book. Choose this hospital’s pad book with $t(controls.changePad).',
   padNotGiven_terminal:
