@@ -262,7 +262,7 @@ async function study(given: readonly string[], { file, flags, split, shares }: D
   const { view, saved } = await runRealStudy({
     folder,
     takesTurns: takesTurns ? 'cut' : undefined,
-    ...(isProtected && { onJoin, padSize: '750MB' }),
+    ...(isProtected && { onJoin, padBytes: 750e6 }),
     study: [...words(terms), '--labels', split.labels.join(), ...given],
     hospitals: Object.fromEntries(joining),
   });

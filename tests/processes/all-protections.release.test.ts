@@ -22,7 +22,7 @@ it('gives everyone the same complete model although a hospital is killed in fine
     folder,
     study: `${terms} --together steps --secure-aggregation`.split(' '),
     hospitals: Object.fromEntries(names.map((name) => [name, ['--data', `${name}.jsonl`, ...own]])),
-    padSize: '100MB',
+    padBytes: 100e6,
     onJoin,
   });
   expect(hasResumed()).toBe(true);

@@ -50,7 +50,7 @@ it('a study that requires one-time pads uses them, and refuses a hospital withou
 
 it.each([
   ['of the stated size, a study has the linear stage', true, true],
-  ['from pad create that is too small for the linear stage, a study finishes without it', false, true],
+  ['with two readable sides that is too small for the linear stage, a study finishes without it', false, true],
   ['too small for the linear stage, a study of release 0.4.0 finishes without it', false, undefined],
 ])('with a pad book %s', async (_, isLarge, waitsForPads) => {
   const folder = temporaryFolder();

@@ -1,7 +1,7 @@
 // Pairs each transport with every setting that the table of combinations allows for it. Creating a study validates its terms as hospitals
 // do. Studies with an unattested server or synchronous Flower train in this process. The others take several, so only the soak trains them.
 
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
@@ -32,6 +32,7 @@ import { isSoak, soakSample } from '../support/soak.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
 import { wordsOf } from '../support/command-words.ts';
 import { onlyStatedProtections } from '../support/stated-protections.ts';
+import { createPadBook } from '../../src-enclave/security/channel/pad-book.ts';
 
 cacheAssertions();
 
@@ -115,12 +116,10 @@ it.each([
   expect(JSON.parse(lines[0] ?? '')).toMatchObject({ kind, message: expect.stringContaining(message) });
 });
 
-async function createPadBooks({ here, run, terms }: Awaited<ReturnType<typeof create>>): Promise<void> {
+async function createPadBooks({ here, terms }: Awaited<ReturnType<typeof create>>): Promise<void> {
   mkdirSync(join(here.folder, 'pads'));
-  for (const name of terms.hospitals) {
-    await run(`pad create book-${name} --size 30MB`);
-    renameSync(join(here.folder, `book-${name}/a`), join(here.folder, 'pads', name));
-  }
+  for (const name of terms.hospitals)
+    await createPadBook({ a: join(here.folder, 'pads', name), b: join(here.folder, `book-${name}`) }, 30e6, new Date());
 }
 
 it.each(inThisProcess)('trains %s', async (line) => {
@@ -156,7 +155,7 @@ it.each(inThisProcess)('trains %s', async (line) => {
     ...(accelerators && name === 'ash'
       ? { accelerators: accelerators.addresses, weights: 'int8' }
       : { engine: 'onnx' }),
-    ...(terms.channel === 'pad' && { padFolder: join(folder, `book-${name}/b`) }),
+    ...(terms.channel === 'pad' && { padFolder: join(folder, `book-${name}`) }),
   }));
   const results = (await Promise.all(terms.hospitals.map(served.join))).map(([, { events }]) =>
     events.findLast((event) => event.kind === 'published'),
@@ -182,7 +181,7 @@ it.runIf(isSoak).each(soakSample(inProcesses))('trains %s', async (line) => {
     port = Number(server.lines.find(({ kind }) => kind === 'listening')?.['port']);
   }
   const hospitals = terms.hospitals.map((name, at) => {
-    const link = flower ? '' : `--server ws://127.0.0.1:${port} --pad book-${name}/b`;
+    const link = flower ? '' : `--server ws://127.0.0.1:${port} --pad book-${name}`;
     const executor = at === 0 && line.includes('--shielded') ? '--shielded' : '--engine onnx';
     return here.start(
       wordsOf(`join study/send/${name}.cloister-study --approve ${termsHash} ${dataFlags(line)} ${link} ${executor}`),

@@ -1,7 +1,7 @@
 // The counts of a study with each kind of answer, and under one-time pads. Each is a whole study, so they run in the soak.
 
 import { execFile } from 'node:child_process';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
@@ -15,6 +15,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeChats } from '../support/tiny-chats.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { wordsOf } from '../support/command-words.ts';
+import { createPadBook } from '../../src-enclave/security/channel/pad-book.ts';
 
 const names = ['ash', 'birch', 'cedar'];
 const from = (start: number, length: number): number[] => Array.from({ length }, (_, at) => start + at);
@@ -58,10 +59,8 @@ it.each([
     const { termsHash } = z.object({ termsHash: z.string() }).parse(made);
     const hasPads = how.includes('pad');
     mkdirSync(join(folder, 'pads'));
-    for (const name of hasPads ? names : []) {
-      await run(`pad create book-${name} --size 20MB`);
-      renameSync(join(folder, `book-${name}/a`), join(folder, 'pads', name));
-    }
+    for (const name of hasPads ? names : [])
+      await createPadBook({ a: join(folder, 'pads', name), b: join(folder, `book-${name}`) }, 20e6, new Date());
     const server = await startServer({
       study: join(folder, 'study'),
       policyFile: join(folder, 'policy.json'),
@@ -76,7 +75,7 @@ it.each([
     const data = `--data rows.jsonl --text text ${column} --threads 1`;
     const hospitals = names.map((name) =>
       run(
-        `join ${name}.cloister-study --approve ${termsHash} ${data} --split ${name}.json ${hasPads ? `--pad book-${name}/b` : ''}`,
+        `join ${name}.cloister-study --approve ${termsHash} ${data} --split ${name}.json ${hasPads ? `--pad book-${name}` : ''}`,
       ),
     );
     const office = async (): Promise<unknown> => {

@@ -1,7 +1,7 @@
 // A study through the commands that its people use: `study`, `serve`, `join` and `office follow`, each in a process of its own.
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
@@ -13,6 +13,7 @@ import { connectionTurns } from './connection-turns.ts';
 import { startServer } from './federation/server-process.ts';
 import { simulatedPolicy } from './federation/study-on-disk.ts';
 import { onlyStatedProtections } from './stated-protections.ts';
+import { createPadBook } from '../../src-enclave/security/channel/pad-book.ts';
 
 const resultSchema = z.object({ view: officeViewSchema, saved: z.array(z.string()) });
 
@@ -28,8 +29,8 @@ export type RealStudy = {
   readonly onJoin?: (hospital: string, child: ChildProcess) => void;
   /** If set, one hospital is online at a time. As soon as it waits for another, its process is killed or its connection is cut. */
   readonly takesTurns?: 'killed' | 'cut' | undefined;
-  /** If set, the study requires one-time pads, and each hospital gets a book of this size in `books/NAME/a`. */
-  readonly padSize?: string | undefined;
+  /** If set, the study requires one-time pads, and each hospital gets a book of this size in `books/NAME`. */
+  readonly padBytes?: number | undefined;
 };
 
 /** Returns an `onJoin` that kills a hospital once, at its third training step, and a check that this has happened. */
@@ -44,7 +45,7 @@ export function killInTraining(victim: string) {
 }
 
 /** Returns the office's view at the end, and the folders of the rounds that it saved. */
-export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurns, padSize }: RealStudy) {
+export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurns, padBytes }: RealStudy) {
   const stop = new AbortController();
   // A test that times out never reaches the `finally` below. Benchmarks call this function outside a test.
   if (process.env['VITEST'] !== undefined) onTestFinished(() => stop.abort());
@@ -73,19 +74,18 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
 
   const names = Object.keys(hospitals);
   const about = `--title Study --office Office --purpose Test --hospitals ${names.join()} --simulated`.split(' ');
-  const withPads = (...flags: readonly string[]): readonly string[] => (padSize === undefined ? [] : flags);
+  const withPads = (...flags: readonly string[]): readonly string[] => (padBytes === undefined ? [] : flags);
   const { termsHash } = z
     .object({ termsHash: z.string() })
     .parse(await run(onlyStatedProtections(['study', 'study', ...about, ...study, ...withPads('--channel', 'pad')])));
   const policyFile = join(folder, 'policy.json');
   writeFileSync(policyFile, simulatedPolicy);
   const pads = join(folder, 'pads');
-  if (padSize !== undefined) {
+  if (padBytes !== undefined) {
     mkdirSync(pads);
-    for (const name of names) {
-      await run(['pad', 'create', `books/${name}`, '--size', padSize]);
-      renameSync(join(folder, 'books', name, 'b'), join(pads, name));
-    }
+    mkdirSync(join(folder, 'books'));
+    for (const name of names)
+      await createPadBook({ a: join(folder, 'books', name), b: join(pads, name) }, padBytes, new Date());
   }
   const server = await startServer({
     study: join(folder, 'study'),
@@ -113,7 +113,7 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
           '--state',
           name,
           ...flags,
-          ...withPads('--pad', `books/${name}/a`),
+          ...withPads('--pad', `books/${name}`),
         ],
         (child) => {
           child.stdout?.on('data', (lines: string) => isWaiting(lines) && turns?.endTurn(name));

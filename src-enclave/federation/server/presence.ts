@@ -110,14 +110,12 @@ export class Presence {
       const own = lateness.get(hospital);
       const news = `${own?.missed} ${own?.state}`;
       const late = news === this.#notifiedLateness.get(connection) ? undefined : own;
-      if (left.length === 0 && !late && text === (this.#lastWaitNotice.get(connection) ?? overText))
-        continue;
+      if (left.length === 0 && !late && text === (this.#lastWaitNotice.get(connection) ?? overText)) continue;
       this.#lastWaitNotice.set(connection, text);
       this.#notifiedDepartures.set(connection, [...known, ...left]);
       if (late) this.#notifiedLateness.set(connection, news);
       // A failed send is ignored, because a hospital that lost its connection gets the notice again when it rejoins.
-      connection.note(Buffer.from(JSON.stringify({ ...note, late, ...(left.length > 0 && { left }) })))
-        .catch(() => {});
+      connection.note(Buffer.from(JSON.stringify({ ...note, late, ...(left.length > 0 && { left }) }))).catch(() => {});
     }
   }
 
@@ -139,7 +137,7 @@ export class Presence {
   close(hospital: string): void {
     const before = this.#connected.get(hospital);
     this.#connected.delete(hospital);
-    before?.transport.close();
+    before?.close();
   }
 
   /** Marks the hospital as disconnected, unless a newer connection has replaced this one. */

@@ -1,5 +1,5 @@
 // The server's sides of the hospitals' pad books. Their folder holds sealed files, tar archives or disks with such files, and the readable
-// sides that `cloister pad create` makes, each in a folder with its hospital's name. It is read at every connection, so the operator can add
+// sides of schema 1, which simulations make, each in a folder with its hospital's name. It is read at every connection, so the operator can add
 // a book while the server runs.
 
 import { existsSync, readdirSync, statSync } from 'node:fs';

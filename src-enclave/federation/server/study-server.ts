@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../../security/channel/attested-connection.ts';
-import { officePolicyId, policyIdOf, ServerHandshake, type Session } from '../../security/channel/handshake.ts';
+import { officePolicyId, policyIdOf, ServerHandshake } from '../../security/channel/handshake.ts';
 import { termsHash, transferKeyOf } from '../../security/channel/invitation.ts';
 import type { OpenPad } from '../../security/channel/pad-book.ts';
 import type { PadRequest } from '../../security/channel/pad-greeting.ts';
@@ -366,11 +366,7 @@ export class StudyServer {
     this.#standing.tell();
   }
 
-  async #serveHospital(
-    hospital: string,
-    connection: AttestedConnection<Admitted>,
-    peer: Admitted,
-  ): Promise<void> {
+  async #serveHospital(hospital: string, connection: AttestedConnection<Admitted>, peer: Admitted): Promise<void> {
     const { terms, serverLayers: work, initialAdapter, log } = this.#options;
     const partials = this.#partials.get(hospital) ?? new PartialTransfers();
     this.#partials.set(hospital, partials);

@@ -126,11 +126,6 @@ export const padIssueFlags: readonly FlagGroup[] = [
   output,
 ];
 
-export const padCreateFlags: readonly FlagGroup[] = [
-  ['Options:', ['--size <bytes>', 'amount of data that each side can send, such as 1GB', '200MB']],
-  output,
-];
-
 export const doctorFlags: readonly FlagGroup[] = [
   [
     'Checks:',

@@ -150,11 +150,9 @@ export const verifyExamples: Examples = [
 export const padExamples: Examples = [
   ['pad issue pilot /media/stick', 'create the folders of all hospitals and of the server'],
   ['pad issue pilot /media/stick --hospitals ash --size 2GB', 'give one hospital a further book'],
-  ['pad create books/study --size 200MB', 'create books/study/a for this machine and books/study/b for the other'],
-  ['pad split books/study /media/stick', 'move side b to a USB drive and overwrite the original'],
-  ['pad inspect books/study/a'],
-  ['pad status books/study/a'],
-  ['pad burn books/study/a'],
+  ['pad inspect /media/stick/pilot-for-ash/pads/BOOK'],
+  ['pad status /media/stick/pilot-for-ash/pads/BOOK'],
+  ['pad burn /media/stick/pilot-for-ash/pads/BOOK'],
 ];
 
 export const acceleratorExamples: Examples = [

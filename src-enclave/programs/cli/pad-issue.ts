@@ -11,9 +11,21 @@ import { splitNames } from '../../common/schemas/study/name-lists.ts';
 import { issuePadFolders } from '../../workflows/studies/office-pads.ts';
 import type { Invocation } from './invocation.ts';
 import { officePassphrase } from './office-passphrase.ts';
-import { parseSize } from './pad-commands.ts';
 import { optionalText } from './read-flags.ts';
 import { invitedHospital } from './study-commands.ts';
+import { Failure } from '../../common/base/failure.ts';
+
+const units: Readonly<Record<string, number>> = { '': 1, B: 1, KB: 1e3, MB: 1e6, GB: 1e9, TB: 1e12 };
+const minBytes = 1000;
+const maxBytes = 1e12;
+
+/** Parses a size into bytes, such as `200MB` into 200,000,000. @throws Failure option-invalid. */
+export function parseSize(text: string): number {
+  const [, digits = '', unit = ''] = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text.trim()) ?? [];
+  const bytes = Math.round(Number(digits) * (units[unit.toUpperCase()] ?? Number.NaN));
+  if (digits !== '' && bytes >= minBytes && bytes <= maxBytes) return bytes;
+  throw new Failure('option-invalid', '--size must be from 1KB to 1TB, such as 200MB.');
+}
 
 /** @throws Failure. */
 export async function issuePads(study: string, target: string, asked: Invocation): Promise<void> {

@@ -21,7 +21,6 @@ import {
   evaluateFlags,
   modelAddFlags,
   output,
-  padCreateFlags,
   padIssueFlags,
   simulateFlags,
   trainFlags,
@@ -52,9 +51,7 @@ import {
   predictExamples,
 } from './help-texts.ts';
 import type { ModelAction } from './model-commands.ts';
-import type { PadRequest } from './pad-commands.ts';
 import { dataCommands } from './data-program.ts';
-import type { Invocation } from './invocation.ts';
 import { actions, addCommands, type CommandText, type TopCommand, type OnExit, usingModel } from './program-parts.ts';
 import { reportError } from './report-error.ts';
 import { studyCommands } from './study-program.ts';
@@ -148,9 +145,6 @@ const modelCommands: readonly CommandText[] = [
   },
 ];
 
-const pad = async (request: PadRequest, asked: Invocation): Promise<void> =>
-  await (await import('./pad-commands.ts')).runPadCommand(request, asked);
-
 const aSide = { '<side>': 'folder with one side of a pad book' };
 const padCommands: readonly CommandText[] = [
   {
@@ -162,30 +156,13 @@ const padCommands: readonly CommandText[] = [
     flags: padIssueFlags,
     run: async (asked, study = '', to = '') => await (await import('./pad-issue.ts')).issuePads(study, to, asked),
   },
-  {
-    name: 'create',
-    arguments: { '<folder>': 'folder to create' },
-    summary: 'create a pad book for a party with release 0.4.0 or earlier',
-    description:
-      'Creates both sides (a and b) of a pad book. Both are readable, so the server’s image does not accept them.',
-    flags: padCreateFlags,
-    run: async (asked, folder = '') => await pad({ action: 'create', folder }, asked),
-  },
-  {
-    name: 'split',
-    arguments: { '<folder>': 'folder created by cloister pad create', '<to>': 'existing destination folder' },
-    summary: 'move side b to another folder or drive',
-    description: 'Copies side b of a pad book, verifies the copy and overwrites the original.',
-    flags: [output],
-    run: async (asked, folder = '', to = '') => await pad({ action: 'split', folder, to }, asked),
-  },
   ...actions(
     [
       ['inspect', 'show the details of one side of a pad book', [output], aSide],
       ['status', 'show how much of a pad book is unused', [output], aSide],
       ['burn', 'overwrite and delete one side of a pad book', [output], aSide],
     ],
-    async (action, asked, folder) => await pad({ action, folder }, asked),
+    async (action, asked, folder) => await (await import('./pad-commands.ts')).runPadCommand(action, folder, asked),
   ),
 ];
 

@@ -12,7 +12,6 @@ import type { Descent } from './parent-adapter.ts';
 import { parseEvaluateOptions, parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { runToEnd, shellWord } from './run-to-end.ts';
-import { orStoredResult } from './stored-result.ts';
 import { namesSealedModel } from './sealed-model.ts';
 import { demoWording, isBareDemo } from './demo-wording.ts';
 
@@ -54,7 +53,7 @@ const runCommand =
           }),
           data: options.data,
           start: (signal, onReading) => {
-            const events = orStoredResult(commands[command](options, signal, open, onReading), options);
+            const events = commands[command](options, signal, open, onReading);
             return descent && out ? descent.follow(events, out) : events;
           },
           resumeCommand: resumeCommandOf(command, options),

@@ -13,7 +13,7 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../../security/channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../security/channel/device-evidence.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
-import { ClientHandshake, policyIdOf, type Session } from '../../security/channel/handshake.ts';
+import { ClientHandshake, policyIdOf } from '../../security/channel/handshake.ts';
 import { transferKeyOf } from '../../security/channel/invitation.ts';
 import type { PadBook } from '../../security/channel/pad-book.ts';
 import { requestRenewal, readRenewal } from '../../security/channel/policy-renewal.ts';
@@ -24,7 +24,6 @@ import {
   stallMs,
   TransferTransport,
 } from '../../security/channel/transfers.ts';
-import type { Transport } from '../../security/channel/transport.ts';
 import type { Conversation, ParticipantEvent } from '../../federation/participants/participant.ts';
 import {
   waitNoteSchema,
@@ -234,12 +233,12 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     let pad: PadBook | null = null;
     try {
       const handshake = new ClientHandshake<VerifiedServer>({
-          policyId: policyIdOf(Buffer.from(policy, 'utf8')),
-          makeEvidence: async (reportData) =>
-            this.#claim(reportData, invitation.terms.attestsHospitals && (await prove?.(reportData))),
-          verifyPeer: async (evidence, reportData) => await check(evidence, reportData, clockSkewMs),
-          enrolmentSecret,
-        });
+        policyId: policyIdOf(Buffer.from(policy, 'utf8')),
+        makeEvidence: async (reportData) =>
+          this.#claim(reportData, invitation.terms.attestsHospitals && (await prove?.(reportData))),
+        verifyPeer: async (evidence, reportData) => await check(evidence, reportData, clockSkewMs),
+        enrolmentSecret,
+      });
       const withinMs = AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]);
       const session = await runHandshake(pipe, handshake, withinMs);
       yield { kind: 'verified', proved: session.peer, isAgain: this.#hasVerified };

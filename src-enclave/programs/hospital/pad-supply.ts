@@ -28,8 +28,8 @@ export function ownPadSizes({ invitation, model: { train } }: Pick<Opened, 'invi
 
 /**
  * Reports how long the pads will last. Running out within the linear stage could make the whole study abandon it, so a hospital with too
- * few waits for another book first. Under earlier terms it declines that stage instead. So it does with a book from `pad create`, because
- * the scripts that make such books never deliver another.
+ * few waits for another book first. With a book that no study office issued it declines that stage instead, because nobody would
+ * deliver another.
  * @throws As `booksIn` does, and the signal's reason.
  */
 export async function* checkPadSupply(

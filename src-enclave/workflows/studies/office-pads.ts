@@ -23,7 +23,6 @@ import { readServerFile, serverFileSuffix } from '../../federation/server/server
 import { formatBytes } from '../../reports/format.ts';
 import { readInvitation, termsHash } from '../../security/channel/invitation.ts';
 import { issuePadBook, removeUnfinishedBooks } from '../../security/channel/issue-pad-book.ts';
-import { movePadBook } from '../../security/channel/move-pad-book.ts';
 import { shelfName } from '../../security/channel/pad-shelf.ts';
 import { isUnder } from '../../security/confinement/allowed-paths.ts';
 
@@ -146,19 +145,15 @@ export async function issuePadFolders(order: PadOrder): Promise<PadFolders> {
   }
 }
 
-/**
- * Moves the server's sides from the study's folder into the operator's, and returns that folder. Earlier releases kept readable sides there,
- * each in a folder with its hospital's name.
- * @throws The failures of `movePadBook`.
- */
+/** Moves the server's sides from the study's folder into the operator's, and returns that folder. */
 export async function moveServerPads(studyFolder: string, target: string): Promise<string> {
   const folder = await operatorFolder(readOfficeFolder(studyFolder), target);
   const kept = join(studyFolder, officeFolders.pads);
   for (const name of readdirSync(kept)) {
     const sealedFor = sealedSideName.exec(name)?.[1];
-    if (sealedFor === undefined && name.includes('.')) continue;
-    await (sealedFor === undefined ? movePadBook : move)(join(kept, name), join(folder, shelfName, name));
-    await writeFile(join(kept, (sealedFor ?? name) + movedPadSuffix), '');
+    if (sealedFor === undefined) continue;
+    await move(join(kept, name), join(folder, shelfName, name));
+    await writeFile(join(kept, sealedFor + movedPadSuffix), '');
   }
   return folder;
 }

@@ -1,13 +1,11 @@
 // The pad books that a study office creates in the app, and that a hospital opens there.
 
-import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createPadBook } from '../../../src-enclave/security/channel/pad-book.ts';
 import { freePort } from '../../support/free-port.ts';
 import { openApp } from '../../support/open-app.ts';
 import { studyForm } from '../../support/study-form.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 async function padStudy() {
   const app = await openApp();
@@ -41,16 +39,4 @@ it('creates each party’s folder without keeping a pad, and a hospital only has
   expect(await readdir(join(exportsFolder, 'wards-operator/pads'))).toHaveLength(2);
   const logged = (await api.app.activity()).filter(({ kind, outcome }) => kind === 'pad-created' && outcome === 'done');
   expect(logged.map(({ object }) => object)).toEqual(['koln', 'koln']);
-});
-
-it('moves the server’s halves of pad books, which release 0.4.0 kept readable, into the operator’s folder', async () => {
-  const { api, id, kept, exportsFolder } = await padStudy();
-  await mkdir(kept);
-  const sides = { a: join(temporaryFolder(), 'a'), b: join(kept, 'koln') };
-  await createPadBook(sides, 1000, new Date());
-  await api.office.movePads({ id });
-  expect(await readFile(join(exportsFolder, 'wards-operator/pads/koln/pad.bin'))).toEqual(
-    await readFile(join(sides.a, 'pad.bin')),
-  );
-  expect(await readdir(kept)).toEqual(['koln.moved']);
 });

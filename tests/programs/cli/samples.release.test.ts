@@ -151,10 +151,6 @@ describe('a run on a sample that is no longer shipped', () => {
     for (const name of ['calm', 'stopped']) asOfFormerSample(at(name));
   });
 
-  it('prints its result again if it had finished', async () => {
-    expect(resultOf(await run('train --resume calm')).test?.examples).toBe(8);
-  });
-
   it('names the file that it needs if it was interrupted, and does not substitute a current sample', async () => {
     const message = refusalOf(await run('train --resume stopped --sample letters'), 'sample-gone');
     expect(message).toMatch(/started on rqe\.csv.*with --data/);

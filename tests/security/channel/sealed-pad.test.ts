@@ -97,7 +97,7 @@ describe('a hospital’s folder of pad books', () => {
     await expect(booksIn(shelf, owner)).rejects.toThrow('two copies');
   });
 
-  it('accepts a book from "cloister pad create", which has no server key', async () => {
+  it('accepts a book of schema 1, which has no server key', async () => {
     const sides = { a: join(temporaryFolder(), 'a'), b: join(temporaryFolder(), 'b') };
     await createPadBook(sides, halfBytes, new Date());
     const book = await openNextBook(sides.a, owner, true);

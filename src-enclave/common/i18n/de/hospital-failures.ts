@@ -145,9 +145,6 @@ export const hospitalFailures = {
   outsideHours: 'Die Zeiten, in denen dieses Krankenhaus teilnimmt, sind vorbei.',
   attestedServerRequired:
     'Der Server dieser Studie ist nicht attestiert, und Ihre IT erlaubt auf diesem Computer nur Studien mit attestiertem Server. Es wurden keine Daten gelesen oder gesendet.',
-  padCopyDiffers:
-    'Die Kopie des Schlüsselbuchs stimmt nicht mit dem Original überein. Verwenden Sie einen anderen Datenträger.',
-  padTargetTaken: '{{target}} ist schon vorhanden. Wählen Sie einen anderen Ordner.',
   padInUseByConnection: 'Eine andere Verbindung verwendet dieses Schlüsselbuch.',
   serverAddressNotOfInvitation:
     '$t(controls.server) muss die Adresse aus der Einladung sein, etwa wss://study.example.org:7443.',

@@ -164,8 +164,6 @@ export const hospitalFailures = {
   outsideHours: 'The hours in which this hospital takes part have ended.',
   attestedServerRequired:
     'This study’s server is not attested, and your IT department allows only studies with an attested server on this computer. No data was read or sent.',
-  padCopyDiffers: 'The copy of the pad book does not match the original. Use another drive.',
-  padTargetTaken: '{{target}} already exists. Choose another folder.',
   padInUseByConnection: 'Another connection is using this pad book.',
   serverAddressNotOfInvitation:
     '$t(controls.server) must be the address in the invitation, such as wss://study.example.org:7443.',

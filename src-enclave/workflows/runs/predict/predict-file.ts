@@ -47,8 +47,8 @@ const maxChunkRows = 128;
 const maxChunkCharacters = 64_000;
 
 /**
- * The release that introduced the present chunks and columns. Change it only if a table that an earlier release began must not be continued
- * for a reason that `modelToResume` would miss, such as different predictions for a few unusual rows.
+ * The revision of the chunks and columns. Change it only if an unfinished table must not be continued for a reason
+ * that `modelToResume` would miss, such as different predictions for a few unusual rows.
  */
 const tableRevision = '0.1.0';
 
@@ -154,19 +154,6 @@ async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal
   }
 }
 
-type Answered = Extract<Prediction, { read: unknown }>;
-
-/**
- * Release 0.4.0 did not check responses. Release 0.3.0 wrote no note on an unfinished one either, and those before it none on a text that is
- * unlike the training texts.
- */
-const notesByRelease: readonly ((said: Answered) => Answered)[] = [
-  (said) => said,
-  (said) => ({ ...said, checked: undefined }),
-  (said) => ({ ...said, checked: undefined, unfinished: undefined }),
-  (said) => ({ ...said, checked: undefined, unfinished: undefined, read: { ...said.read, unlikeTraining: undefined } }),
-];
-
 /**
  * Returns the model in the arithmetic that reproduces the first saved predictions, so that a table does not mix the results of different
  * releases, computers or settings. Disposing of the result leaves the job's own model open.
@@ -187,24 +174,16 @@ async function modelToResume(
       rows += piece.length;
       if (read === null || rows > (table.counted?.tally.rows ?? 0)) break;
       const answers = await answerCases(model, read, signal);
-      const [computed = '', ...earlier] = notesByRelease.map((withNotes) =>
-        answers
-          .flatMap((said, at) =>
-            'read' in said ? linesOf(expectDefined(piece[at], 'row'), withNotes(said)).map(writer.line) : [],
-          )
-          .join(''),
-      );
+      const computed = answers
+        .flatMap((said, at) => ('read' in said ? linesOf(expectDefined(piece[at], 'row'), said).map(writer.line) : []))
+        .join('');
       maxBytes += 2 * Buffer.byteLength(computed) + 1000 * piece.length;
       if (computed === '') continue;
-      const saved = await table.beginning(maxBytes);
-      return [computed, ...earlier].some((lines) => containsLines(saved, lines, writer));
+      return containsLines(await table.beginning(maxBytes), computed, writer);
     }
     return true;
   };
   if (table.counted === null || (await reproduces(own))) return own;
-  // Release 0.3.0 gave an adapter's responses the limit of a base model's.
-  const shorter = { ...own, maxNewTokens: undefined };
-  if (isGenerative(own.task) && !job.maxNewTokens && (await reproduces(shorter))) return shorter;
   for (const open of own.alternatives ?? []) {
     const other = { ...own, ...open() };
     let isSame = false;
