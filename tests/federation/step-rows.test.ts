@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { sumBy, sumOf } from '../../src-enclave/common/base/sums.ts';
 import { takenRows } from '../../src-enclave/federation/shared/step-rows.ts';
 
-const stepOf = (rows: readonly number[], part: number, minOtherRows: number | null = 8) =>
-  rows.map((own, place) => takenRows({ part, batch: 16 }, { rows, place, own }, { always: 3, minOtherRows }));
+const stepOf = (rows: readonly number[], part: number) =>
+  rows.map((own, place) => takenRows({ part, batch: 16 }, { rows, place, own }, 3));
 
 const hospitals = fc.array(fc.oneof(fc.integer({ min: 1, max: 60 }), fc.integer({ min: 1, max: 100_000 })), {
   minLength: 3,
@@ -37,8 +37,4 @@ it.each([[[400, 300, 250]], [[500, 430, 370, 310, 220, 150, 90, 60]], [[5000, 20
 it('gives all steps one size, so that their sizes do not show the row counts', () => {
   const sizes = Array.from({ length: 300 }, (_, part) => sumBy(stepOf([61, 47, 35], part), ({ count }) => count));
   expect(new Set(sizes)).toEqual(new Set([16]));
-});
-
-it('keeps the batches of studies that began with release 0.2.0', () => {
-  expect(stepOf([5000, 200, 100], 0, null).map(({ count }) => count)).toEqual([15, 1, 1]);
 });

@@ -1,8 +1,7 @@
-// A study of a released version whose server and hospitals were killed in its second round goes on to its end, with the commands
-// of that version.
+// The server and the hospitals of this study of release 0.1.0 were killed in its second round.
 
 import { execFile } from 'node:child_process';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
@@ -13,7 +12,7 @@ import { builtProgram } from '../support/built-programs.ts';
 import { startServer } from '../support/federation/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('an interrupted study of an earlier release resumes and finishes', async () => {
+it('an interrupted study of an earlier release ends, gives its last model, and lets a hospital leave', async () => {
   const folder = temporaryFolder();
   cpSync(join(import.meta.dirname, '../fixtures/released/stored'), folder, { recursive: true });
   const server = await startServer({
@@ -32,31 +31,32 @@ it('an interrupted study of an earlier release resumes and finishes', async () =
   };
 
   const { termsHash } = readInvitation(readFileSync(join(folder, 'ash.cloister-study')));
-  const joining = (hospital: string, hash: string): string[] =>
-    `join ${hospital}.cloister-study --approve ${hash} --data pairs.csv --text first --pair second --label same --threads 1 --state ${hospital}-state`.split(
-      ' ',
-    );
-  const refused = await cliHere(joining('ash', '00'), folder, join(folder, 'ash-home'));
-  expect(refused.lines.at(-1)).toContain(termsHash);
-  const ends = await Promise.all(
-    ['ash', 'birch'].map(async (hospital) => {
-      const { stdout } = await promisify(execFile)(
-        process.execPath,
-        [builtProgram('cloister'), ...joining(hospital, termsHash), '--json'],
-        { cwd: folder, env: { ...process.env, ...environment, CLOISTER_HOME: join(folder, `${hospital}-home`) } },
-      );
-      const printed: { readonly kind: string; readonly [name: string]: unknown }[] = stdout
-        .trimEnd()
-        .split('\n')
-        .map((line) => JSON.parse(line));
-      return printed;
-    }),
+  const atAsh = (line: string) => cliHere(line.split(' '), folder, join(folder, 'ash-home'));
+  const data = '--data pairs.csv --text first --pair second --label same';
+  const refused = await atAsh(`join ash.cloister-study --approve ${termsHash} ${data} --state ash-state`);
+  expect(refused.lines.at(-1)).toContain('was created before Cloister 0.5.0, and cannot continue');
+
+  const atOffice = async (line: string): Promise<unknown> =>
+    JSON.parse((await cliHere(line.split(' '), folder, join(folder, 'office-home'))).lines.at(-1) ?? '');
+  // This release kept no server address in the office's folder, and a new invitation records one.
+  await atOffice(
+    `invite --study study --hospital ash --policy policy.json --server ws://127.0.0.1:${server.port} --out unused.cloister-study`,
   );
-  const results = ends.map((lines) => lines.at(-1));
-  expect(results).toMatchObject([
-    { kind: 'result', hospital: 'ash' },
-    { kind: 'result', hospital: 'birch' },
-  ]);
-  expect(results[0]?.['adapterHash']).toBe(results[1]?.['adapterHash']);
+  expect(await atOffice('office show study')).toMatchObject({
+    view: {
+      state: 'finished',
+      earlyEnd: { isRetired: true },
+      sentence: expect.stringMatching(/before Cloister 0\.5\.0.*model of round 1 of 2/),
+    },
+  });
+  await atOffice('office result study');
+  expect(readdirSync(join(folder, 'study/results'))).toContainEqual(expect.stringMatching(/round-1$/));
+
+  const leave = [builtProgram('cloister'), ...'leave ash.cloister-study --state ash-state --json'.split(' ')];
+  const env = { ...process.env, ...environment, CLOISTER_HOME: join(folder, 'ash-home') };
+  await promisify(execFile)(process.execPath, leave, { cwd: folder, env });
+  expect(await atOffice('office show study')).toMatchObject({
+    view: { hospitals: [{ hospital: 'ash', state: 'left' }, { hospital: 'birch' }] },
+  });
   expect(new Set(targets)).toEqual(new Set(['127.0.0.1:47443']));
 });

@@ -78,36 +78,25 @@ type ResolvedTrainingOptions = {
   readonly open: readonly TrainingNumber[];
   /**
    * How often training may restart with lower learning rates when it learns nothing. Unless it is null, the best checkpoint is kept too.
-   * Null for runs from versions without either feature, which resume with their original behaviour.
    */
   readonly restarts: number | null;
-  /** True if an encoder that was published as a sentence embedding model uses its mean pooling. False for runs from earlier versions. */
+  /** True if an encoder that was published as a sentence embedding model uses its mean pooling. */
   readonly readsMean: boolean;
   /**
    * How an encoder's hidden states become one vector. A new run has `auto` and records what that resolved to. Null means the default
-   * pooling, which runs of earlier releases keep.
+   * pooling.
    */
   readonly pooling: SentencePooling | 'auto' | null;
-  /** True if long texts are read in full. False for runs from versions that truncated every text to one sequence. */
-  readonly readsWhole: boolean;
-  /**
-   * True if the head is fitted before the adapter is trained. False if the user chose a learning rate or `--from`, and for runs from
-   * earlier versions.
-   */
+  /** True if the head is fitted before the adapter is trained. False if the user chose a learning rate or `--from`. */
   readonly headFirst: boolean;
-  /**
-   * True if the head and the word-count models are fitted by the current method (training/linear). False for runs from versions that used
-   * the one in training/head-first/earlier.
-   */
-  readonly linearStage: boolean;
-  /** True if a person's rows are either all trained on or all left out. False for runs from versions that sampled row by row. */
+  /** True if a person's rows are either all trained on or all left out. */
   readonly keepsPeople: boolean;
   /** False for a run that began before a file's patient column was recognised, and its texts were redacted, by default. */
   readonly hasFileDefaults?: boolean;
   readonly readerVersion?: ReaderVersion;
-  /** True if a DP-SGD run assigns people to the split by hash (see data/rows/by-hash.ts). Absent in runs from versions that shuffled. */
+  /** True if a DP-SGD run assigns people to the split by hash (see data/rows/by-hash.ts). */
   readonly splitsByHash?: true;
-  /** True if that hash always covers the text of a row without a person. Earlier runs hashed the row numbers of a large file. */
+  /** True if that hash always covers the text of a row without a person. */
   readonly hashesTexts?: true;
   /** The DP-SGD schedule that recipe/resolve.ts chose. */
   readonly dpSgd?: DpSchedule;
@@ -115,10 +104,13 @@ type ResolvedTrainingOptions = {
   readonly maskStyle: MaskStyle;
   /** False for a run that began before a row's own identifier columns were redacted from its texts. */
   readonly masksOwnIdentifiers?: boolean;
+  /** True if the run began with a recipe that this version no longer has (migrations/run.ts). */
+  readonly hasRetiredRecipe?: boolean;
 };
 
 export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggregate'> &
   ResolvedTrainingOptions & {
+    readonly command: 'simulate';
     readonly aggregate: Aggregation;
     /** True if the user turned secure aggregation off, which a study that is based on this run then does too. */
     readonly declinesSecureAggregation?: true;
@@ -133,7 +125,7 @@ export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggreg
 export const isDemoDefault = ({ demoDefaults }: SimulateOptions, name: keyof SimulateChoices): boolean =>
   demoDefaults?.applied.includes(name) === true;
 
-export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingOptions;
+export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingOptions & { readonly command: 'train' };
 export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
 type OnMachine<Chosen> = Readonly<Omit<Chosen, 'threads'>> & ThreadChoice & { readonly storeRoot: string };
 export type GenerateOptions = OnMachine<z.output<typeof generateSchema>>;
@@ -195,10 +187,8 @@ export function resolveRunOptions(
     restarts: hasRates ? 0 : tuningConstants.collapse.maxRestarts,
     readsMean: true,
     pooling: 'auto' as const,
-    readsWhole: true,
     // Fitting the head first uses the model as published, so it cannot start from an earlier adapter.
     headFirst: !hasRates && choices.from === null,
-    linearStage: true,
     readerVersion: currentReaderVersion,
     keepsPeople: true,
     hasFileDefaults: true,
@@ -220,10 +210,11 @@ export function resolveRunOptions(
     ? {
         ...choices,
         ...resolved,
+        command: 'simulate',
         ...federationOf(combined, choices.resume.kind !== 'no'),
         partition: partitionOf(choices, shared),
       }
-    : { ...choices, ...resolved };
+    : { ...choices, ...resolved, command: 'train' };
 }
 
 type Federation = Pick<

@@ -1,9 +1,7 @@
 // The constants of fine-tuning. `planTuning` (ml/training/linear/tuning-plan.ts) applies them to a training, and docs/explanations/recipe.md
-// explains them. A stored run or study keeps the policy that it began with, so never edit a released value: move it from `tuningConstants`
-// to `TuningPolicy`, and add a policy.
+// explains them. An unfinished run or study of the last release must keep its numbers, so a value that changes moves into `TuningPolicy`.
 
 import { z } from 'zod';
-import type { Revised } from '../wire/linear-sums.ts';
 import { hasOffsets, specOf, supports, type Task } from '../schemas/tasks/index.ts';
 
 /** `local-only` also covers a simulation's centralised baseline and the folds of a cross-validation. */
@@ -20,7 +18,7 @@ export const tuningConstants = {
   wideEntityModel: { minHiddenSize: 768, rateFactor: 1 / 4 },
   /** The largest factor by which the server extends a round's update. More would diverge if all hospitals reached the same optimum. */
   maxServerRate: 2,
-  /** The warm-up of head-only steps. That of fine-tuning is part of the policy. */
+  /** The default share of steps in which the learning rates rise. */
   warmupFraction: 0.06,
   /** Trained rows of the base model (SPF) use this fraction of the adapter's learning rate. */
   sparseRateShare: 0.1,
@@ -29,6 +27,10 @@ export const tuningConstants = {
     maxLossShare: 0.95,
     /** With fewer training rows, longer fine-tuning would not solve what the linear stage leaves unsolved. */
     minUnsolvedRows: 200,
+    /** The stage leaves a task unsolved if its held-out loss exceeds this fraction of the label prior's. */
+    unsolvedLossShare: 0.85,
+    /** Fine-tuning after the stage begins no further epoch once it has taken this many steps, unless the user set the epochs. */
+    ampleSteps: 2000,
   },
   longTexts: {
     minEpochs: 2,
@@ -93,122 +95,36 @@ export const tuningConstants = {
 type TaskDefaults = ReturnType<typeof specOf>['defaults'];
 
 type TuningPolicy = {
-  /** The default share of steps in which the learning rates rise. */
-  readonly warmup: number;
-  /** The linear stage leaves a task unsolved if its held-out loss exceeds this fraction of the label prior's. */
-  readonly unsolvedLossShare: number;
-  /** True if steps read only the key passages of long texts, which makes more epochs affordable. */
-  readonly readsKeyPassages: boolean;
-  /** True if long texts get a third epoch under secure aggregation, whose larger batches halve the steps. */
-  readonly addsSecureEpoch: boolean;
-  /** True if an adapter that makes almost no mistakes by itself is kept without word features. */
-  readonly dropsNeedlessWords: boolean;
-  /** True if an adapter that is not clearly better than the linear stage is averaged with it. */
-  readonly averagesModels: boolean;
-  /** The modes that do not fine-tune if the linear stage leaves nothing to gain. */
-  readonly skipsIfSolved: readonly TuningMode[];
-  /** The modes that restart with lower learning rates after a collapse. */
-  readonly restarts: readonly TuningMode[];
-  /** True if `train` applies the collapse check to multi-label tasks, although its thresholds assume one label per text. */
-  readonly checksMultiLabel: boolean;
-  /** True if the rows that stand in for a missing validation set also select the checkpoint. */
-  readonly selectsOnStandIn: boolean;
-  /** The modes that keep an earlier epoch or round if it was clearly better. */
-  readonly keepsBest: readonly TuningMode[];
-  /** The modes that shorten or extend their rounds according to the training loss. */
-  readonly adaptsLength: readonly TuningMode[];
-  /** Fine-tuning after a linear stage begins no further epoch once it has taken this many steps, unless the user set the epochs. */
-  readonly ampleSteps?: number;
   /** True if every mode warms up, and if split training without a linear stage gets the batch size and epochs of `train`. */
   readonly treatsModesAlike?: true;
-  /** True if a generative model gets the epochs of `train` even where its batches must be larger. More epochs would overfit. */
-  readonly hasEqualEpochs?: true;
   /** True if a hospital with one step in each round has no warm-up, which would give its first round a learning rate of zero. */
   readonly skipsSingleStepWarmup?: true;
   /** True if a generative model computes the common beginning of a batch's texts once, which gives it one dropout mask. */
   readonly sharesPrefix?: true;
   /** True if the learning rates are lowered when the training loss shows a divergence, in every mode with a single optimiser. */
   readonly detectsDivergence?: true;
-  /** The defaults of entity recognition, where they differ from today's. */
-  readonly entityDefaults: Partial<TaskDefaults>;
+  /** The defaults of entity recognition, where they differ from the task's own. */
+  readonly entityDefaults?: Partial<TaskDefaults>;
 };
 
-/** The policy of release 0.2.0 and earlier. */
-const policy1: TuningPolicy = {
-  warmup: 0.06,
-  unsolvedLossShare: 0.5,
-  readsKeyPassages: false,
-  addsSecureEpoch: true,
-  dropsNeedlessWords: false,
-  averagesModels: false,
-  skipsIfSolved: ['train', 'local-only'],
-  restarts: ['train', 'synchronous'],
-  checksMultiLabel: true,
-  selectsOnStandIn: false,
-  keepsBest: ['train', 'synchronous', 'rounds'],
-  adaptsLength: ['synchronous'],
-  entityDefaults: { batch: 4, epochs: 3, prefixRate: 0.01, secureSteps: undefined, slowLearnerFactor: undefined },
-};
+const ofClassifiers: TuningPolicy = {};
+const withoutLinearStage: TuningPolicy = { treatsModesAlike: true, skipsSingleStepWarmup: true, sharesPrefix: true };
 
-/** The policy of release 0.3.0. */
-const policy2: TuningPolicy = {
-  ...policy1,
-  unsolvedLossShare: 0.85,
-  readsKeyPassages: true,
-  dropsNeedlessWords: true,
-  averagesModels: true,
-};
+/** Runs and studies record their policy's number. */
+const policies = {
+  3: ofClassifiers,
+  5: { ...withoutLinearStage, entityDefaults: { prefixRate: 0.1, slowLearnerFactor: undefined } },
+  6: { ...withoutLinearStage, detectsDivergence: true },
+} as const satisfies Record<number, TuningPolicy>;
 
-const policy3: TuningPolicy = {
-  ...policy2,
-  addsSecureEpoch: false,
-  averagesModels: false,
-  restarts: ['train', 'local-only', 'synchronous', 'split'],
-  checksMultiLabel: false,
-  selectsOnStandIn: true,
-  keepsBest: ['train', 'local-only', 'synchronous', 'rounds', 'split'],
-  ampleSteps: 2000,
-};
-
-/** The later policies differ only for the tasks that have no linear stage. */
-const policy4: TuningPolicy = {
-  ...policy3,
-  treatsModesAlike: true,
-  entityDefaults: {
-    secureSteps: undefined,
-    slowLearnerFactor: undefined,
-    batch: 8,
-    epochs: 6,
-    prefixRate: 0.1,
-    mergedSteps: { maxBatches: 5, minStepsPerLabel: 80 },
-  },
-};
-
-const policy5: TuningPolicy = {
-  ...policy4,
-  hasEqualEpochs: true,
-  skipsSingleStepWarmup: true,
-  sharesPrefix: true,
-  entityDefaults: { prefixRate: 0.1, slowLearnerFactor: undefined },
-};
-
-const policy6: TuningPolicy = { ...policy5, detectsDivergence: true, entityDefaults: {} };
-
-/** Runs and studies record their policy's number. The first two policies are told apart by the linear stage's `revision`. */
 export const currentTuningPolicy = 6;
-export const tuningPolicySchema = z.literal([3, 4, 5, currentTuningPolicy]).optional();
-export type RecordedPolicy = Revised & { readonly tuningPolicy?: z.infer<typeof tuningPolicySchema> };
+export const tuningPolicySchema = z.literal([3, 5, currentTuningPolicy]).optional();
+export type RecordedPolicy = { readonly tuningPolicy?: z.infer<typeof tuningPolicySchema> };
 
 /** Returns the policy that a run or study began with. */
-export function policyOf({ tuningPolicy, revision }: RecordedPolicy): TuningPolicy {
-  if (tuningPolicy === 6) return policy6;
-  if (tuningPolicy === 5) return policy5;
-  if (tuningPolicy === 4) return policy4;
-  if (tuningPolicy === 3) return policy3;
-  return revision === undefined ? policy1 : policy2;
-}
+export const policyOf = ({ tuningPolicy = 3 }: RecordedPolicy): TuningPolicy => policies[tuningPolicy];
 
-/** Returns the policy of a new run or study. Classifiers stay with policy 3, because the later ones do not concern them. */
+/** Returns the policy of a new run or study. */
 export const newPolicyFor = (task: Task): 3 | 6 => (supports(task, 'head-first') ? 3 : currentTuningPolicy);
 
 /** Returns a task's defaults under the policy that a run or study began with. */
@@ -228,15 +144,4 @@ export function lengthDefaults(learner: Learner): Pick<TaskDefaults, 'enoughStep
   const { enoughSteps, maxEpochs, slowLearnerFactor = 1 } = taskDefaults(learner);
   const factor = learner.adapter === 'prefix' || learner.isSplit === true ? slowLearnerFactor : 1;
   return { enoughSteps: factor * enoughSteps, maxEpochs: factor * maxEpochs };
-}
-
-/**
- * Returns how synchronous training merges batches, if it does. Only LoRA learns as well from fewer steps, and under secure aggregation
- * hospitals cannot take turns.
- */
-export function mergedStepsOf(
-  recipe: RecordedPolicy & { readonly task: Task; readonly adapter: string | undefined },
-  isSecure: boolean,
-): TaskDefaults['mergedSteps'] {
-  return recipe.adapter === 'lora' && !isSecure ? taskDefaults(recipe).mergedSteps : undefined;
 }

@@ -11,25 +11,20 @@ import { minShownCount } from '../schemas/study/count-terms.ts';
  */
 export const minTermPeople = minShownCount;
 
-/**
- * The revisions of the linear stage. A run or study finishes with the one that it began with, and has none if release 0.2.0 or earlier
- * began it. Each has a variant with sparse word weights for many labels (docs/decisions/0036-many-labels.md).
- */
-const revisions = { ofRelease030: { dense: 2, sparse: 3 }, current: { dense: 4, sparse: 5 } } as const;
-/** The linear extractor's sums have not changed since release 0.3.0. */
-export const recipeRevision = revisions.ofRelease030.dense;
+/** The variants of the linear stage, as plans and terms record them. `sparse` is for many labels (docs/decisions/0036-many-labels.md). */
+const revisions = { extractor: 2, dense: 4, sparse: 5 } as const;
+export const extractorRevision = revisions.extractor;
 export const maxDenseLabels = 32;
 export const revisionSchema = z.literal([2, 3, 4, 5]).optional();
 export type Revised = { readonly revision?: z.infer<typeof revisionSchema> };
 
-export const revisionFor = ({ length }: readonly string[]) =>
-  revisions.current[length > maxDenseLabels ? 'sparse' : 'dense'];
-export const isForManyLabels = ({ revision }: Revised): boolean =>
-  Object.values(revisions).some(({ sparse }) => sparse === revision);
+export const revisionFor = ({ length }: readonly string[]) => revisions[length > maxDenseLabels ? 'sparse' : 'dense'];
+export const isForManyLabels = ({ revision }: Revised): boolean => revision === revisions.sparse;
 /** Returns true if terms are hashed with the salts of ml/model/heads/word-head.ts. */
-export const saltsTerms = ({ revision }: Revised): boolean => (revision ?? 0) >= revisions.current.dense;
+export const saltsTerms = ({ revision }: Revised): boolean =>
+  revision === revisions.dense || revision === revisions.sparse;
 /** Returns true if the stage may fit the parts `described` and `overlap`. With many labels, they would cost too much or tell too little. */
-export const hasOptionalParts = ({ revision }: Revised): boolean => revision === revisions.current.dense;
+export const hasOptionalParts = ({ revision }: Revised): boolean => revision === revisions.dense;
 
 /**
  * The linear models: the encoder's head, a second head that starts from the labels' descriptions, naive-Bayes-weighted words,
@@ -105,7 +100,7 @@ export const linearTermsSchema = z.strictObject({
   headTensors: z.array(z.string().max(400)).min(1).max(2).optional(),
   /** For training in rounds: the largest factor by which the server extends the adapter's mean update (aggregation/server-rate.ts). */
   maxServerRate: z.number().min(1).max(2).optional(),
-  /** True if classifiers use all rows, and any sample is stratified (docs/reference/limits.md). Earlier terms use as many rows as fit into memory. */
+  /** True if classifiers use all rows, and any sample is stratified (docs/reference/limits.md). */
   usesAllRows: z.literal(true).optional(),
   /** True if each hospital adds an intercept of its own to the logits in all losses (ml/training/linear/site-intercepts.ts). */
   hasIntercepts: z.literal(true).optional(),

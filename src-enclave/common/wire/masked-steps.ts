@@ -8,7 +8,6 @@ import { base64Of, memberProofSchema } from './secure-sum.ts';
 export const minRowsInSum = 16;
 /** The minimum number of a sum's rows outside any one hospital, which could subtract its own. */
 export const minOtherRowsInSum = 8;
-/** Terms and plans of earlier releases have no such minimum. */
 export const minOtherRowsSchema = z.literal(minOtherRowsInSum).optional();
 
 /** A hospital's credentials from its invitation, none of which the server has (see channel/membership.ts). */

@@ -32,7 +32,7 @@ export type Share = z.infer<typeof shareSchema>;
  * `batch` is the average number of rows in a step, over all hospitals. `leastRows` is the minimum batch of one hospital, unless it has
  * fewer rows in total.
  */
-type Pace = { readonly batch: number; readonly leastRows: number; readonly takesTurns?: boolean | undefined };
+type Pace = { readonly batch: number; readonly leastRows: number };
 
 /** The minimum number of hospitals in a step. With only one, the updated weights would reveal its gradient to the others. */
 export const minHospitalsInStep = 2;
@@ -62,12 +62,9 @@ export function withRows(shares: readonly Share[], { participant, rows, labels }
 /** Sets each hospital's batch size before the first step, and staggers their turns so that all steps have a similar number of rows. */
 export function beginShares(shares: readonly Share[], pace: Pace): Share[] {
   const allRows = rowsOf(shares);
-  // If one hospital has most rows, it takes part in every step, and the others take turns to supply the rest.
-  const otherRows = allRows - Math.max(allRows / minHospitalsInStep, ...shares.map(({ rows }) => rows));
-  const leastRows = Math.max(pace.leastRows, pace.takesTurns ? Math.floor((pace.batch * otherRows) / allRows) : 0);
   let place = 0;
   return shares.map((share) => {
-    const batch = batchOf(share.rows, allRows, { ...pace, leastRows });
+    const batch = batchOf(share.rows, allRows, pace);
     const due = place * batch;
     place = (place + (pace.batch * share.rows) / allRows / batch) % 1;
     return { ...share, batch, due };

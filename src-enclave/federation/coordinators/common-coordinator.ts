@@ -26,6 +26,7 @@ import { withOutlier } from './outliers.ts';
 import { openedAt, shortageOf, steered, type EndOrder, type SteeringOrder } from './office-orders.ts';
 import { copyOf } from '../shared/tensor-checks.ts';
 import type { StatusTerms } from './coordinator-status.ts';
+import type { EarlyEnd } from '../../common/schemas/study/standing.ts';
 
 export type MessageOf<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;
 
@@ -85,32 +86,36 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   #endIfTooFewRemain(): void {
     const { round, rounds, quorum, steering, left } = this.state;
     if (round <= rounds && !steering.isPaused && remainingOf(this.state).length < quorum && hasModel(this.state))
-      this.#endWithModel('departure', left);
+      this.#endWithModel({ cause: 'departure', left });
   }
 
   #endByOrder(order: EndOrder): void {
     const { round, rounds, steering, left } = this.state;
-    // A study that lost too many hospitals has ended by itself, but scripts for earlier releases still end it.
     if (round > rounds || isCancelled(this.state)) return;
+    const reason = order.isRetired && { isRetired: order.isRetired };
     if (hasModel(this.state)) {
       this.state = { ...this.state, steering: unsteered };
       this.outbox.send(this.everyone(), { kind: 'notice', what: 'ended', until: null }, null);
-      return this.#endWithModel(order.left ? 'departure' : 'office', order.left ?? left);
+      return this.#endWithModel({
+        cause: order.left ? 'departure' : 'office',
+        left: [...(order.left ?? left)],
+        ...reason,
+      });
     }
     this.discardRound();
-    const earlyEnd = { cause: 'cancelled', left } as const;
+    const earlyEnd = { cause: 'cancelled', left, ...reason } as const;
     this.state = { ...this.state, earlyEnd, receipts: [], steering: { ...steering, isPaused: true } };
     this.outbox.reportIfTooFew(this.everyone(), this.state);
   }
 
   /** Ends training with the best model so far, so that the remaining hospitals evaluate it. It asks for no further sum. */
-  #endWithModel(cause: 'office' | 'departure', left: readonly string[]): void {
+  #endWithModel(why: EarlyEnd): void {
     const { round, previous, record, stepping } = this.state;
     const steps = record
       ? (record.entries.find((entry) => entry.stage === 'steps' && entry.round === round)?.sums ?? 0)
       : (stepping?.step ?? 1) - 1;
     const keeps = linearStateOf(this.state)?.facts ? ('linear' as const) : ('steps' as const);
-    const earlyEnd = { cause, left: [...left], stoppedIn: { round, steps }, ...(previous === null && { keeps }) };
+    const earlyEnd = { ...why, stoppedIn: { round, steps }, ...(previous === null && { keeps }) };
     this.discardRound();
     this.state = { ...this.state, rounds: previous?.round ?? round, receipts: [], earlyEnd };
     if (previous === null) this.publishFirstModel();

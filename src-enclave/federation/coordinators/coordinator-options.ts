@@ -54,8 +54,6 @@ export type SteppingPlan = {
   readonly usesSecureAggregation?: boolean | undefined;
   /** The minimum number of rows behind one hospital's gradient, unless the hospital has fewer rows in total. */
   readonly leastRows: number;
-  /** True if hospitals take turns with large batches, so that about two of them send a gradient in each step. */
-  readonly takesTurns?: boolean | undefined;
   readonly isCompressed?: boolean | undefined;
   readonly rateOf: (tensor: string) => number;
   readonly warmupFraction: number;

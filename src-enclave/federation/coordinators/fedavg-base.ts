@@ -32,7 +32,7 @@ export abstract class FedAvgBase<State extends CoordinatorState> extends LinearC
   constructor(options: RoundCoordinatorOptions, state: State) {
     super(options, state);
     this.linearPlan = options.linear;
-    this.tuningSettings = { ...options.linear, mode: 'rounds', tuningPolicy: options.linear?.task.tuningPolicy };
+    this.tuningSettings = { ...options.linear, mode: 'rounds' };
   }
 
   /** Advances the round that the hospitals are training. */

@@ -55,15 +55,13 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
     this.plan = options.stepping;
     this.linearPlan = this.plan.linear;
     this.sumRules = { waitMs: this.plan.startMs ?? null };
-    const { linear, restarts, divergence, isLengthOpen, usesSecureAggregation } = this.plan;
+    const { linear, restarts, divergence, isLengthOpen } = this.plan;
     this.tuningSettings = {
       ...linear,
       mode: 'synchronous',
-      tuningPolicy: linear?.task.tuningPolicy,
       restarts,
       divergence,
       hasFixedEpochs: !isLengthOpen,
-      usesSecureAggregation,
     };
     this.#optimiser = new StepOptimiser(adapterIn(options.initialAdapter), options.stepping.rateOf);
   }

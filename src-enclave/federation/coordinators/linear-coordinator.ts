@@ -240,8 +240,7 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
     const plan = expectDefined(this.linearPlan, 'linear plan');
     const stage = yield* whileFinite(fitLinearStage(this.#task, this.values, plan.words));
     this.#then = () => {
-      const history: ModelHistory = plan.revision === undefined ? {} : { fineTuning: 'not-reached' };
-      if (stage && this.#keep(stage, stage.baseline, history)) this.afterLinearStage(stage.start);
+      if (stage && this.#keep(stage, stage.baseline, { fineTuning: 'not-reached' })) this.afterLinearStage(stage.start);
       else this.#abandon([]);
     };
   }

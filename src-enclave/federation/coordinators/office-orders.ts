@@ -10,9 +10,10 @@ import type { FederationMessage } from '../../common/wire/federation-messages.ts
 import { isCancelled, remainingOf, type CoordinatorState, type Steering } from './coordinator-snapshot.ts';
 import { membersOf } from './adaptive-schedule.ts';
 import { withTiming } from './response-times.ts';
+import type { EarlyEnd } from '../../common/schemas/study/standing.ts';
 
 /** `left` is given if the server of a split study ends it because these hospitals have left. Its coordinator does not know them. */
-export type EndOrder = { readonly kind: 'end'; readonly left?: readonly string[] };
+export type EndOrder = { readonly kind: 'end'; readonly left?: readonly string[] } & Pick<EarlyEnd, 'isRetired'>;
 
 export type SteeringOrder =
   | { readonly kind: 'pause' | 'resume' }

@@ -46,7 +46,7 @@ async function readMemory({ journal }: CountSummand): Promise<z.infer<typeof mem
 function summandOf({ invitation: { terms }, topic }: CountSummand, counts: Uint32Array, secret: string): Uint32Array {
   if (topic !== 'feasibility') return withMissingPartsRandomised(countedIn(terms), counts, randomBytes);
   const { uniform } = secretDraws(Buffer.from(secret, 'base64'), 'rounding of counts');
-  return terms.counts?.hidesSmallCounts ? withoutSmallCounts(counts, uniform) : counts;
+  return withoutSmallCounts(counts, uniform);
 }
 
 /** Returns the response to a secure aggregation request, with the masked counts if it asks for them. @throws UnsafeQuestion. */
@@ -77,8 +77,9 @@ export async function answerSumQuestion(
     digest: sha256Hex(counts.join(' ')),
   };
   const { memory, answer, part } = respond(summing, { round: 1, attempt, question }, known, randomBytes);
-  const isFixed = part !== null && terms.counts?.hidesSmallCounts;
-  await journal.write([Buffer.from(JSON.stringify({ ...memory, named: isFixed ? (named ?? []) : known?.named }))]);
+  await journal.write([
+    Buffer.from(JSON.stringify({ ...memory, named: part === null ? known?.named : (named ?? []) })),
+  ]);
   return { answer, words: part && (await maskedCopy(part)) };
 }
 
@@ -89,8 +90,7 @@ export async function answerSumQuestion(
 export async function mayLeaveByName(summand: CountSummand): Promise<boolean> {
   const { invitation, topic } = summand;
   const { terms, hospital } = invitation;
-  // Terms of earlier releases lack `hidesSmallCounts`, and leave this check to the server.
-  if (countsAlone(terms, topic, hospital) || !terms.counts?.hidesSmallCounts) return true;
+  if (countsAlone(terms, topic, hospital)) return true;
   const { opened = [], named = [] } = (await readMemory(summand)) ?? {};
   const isSafe = (members: readonly string[]): boolean => {
     const shown = members.filter((member) => named.includes(member));

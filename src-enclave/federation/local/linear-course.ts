@@ -9,7 +9,6 @@ import type { TrainingResult } from '../participants/participant.ts';
 import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
 import type { SplitLinear } from '../../common/schemas/results/run-events.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
-import { linearRows } from '../../ml/recipe/linear-rows.ts';
 import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
 import { splitNumbers } from '../../ml/recipe/split.ts';
 import type { CutStates } from '../../ml/training/activations/cut-states.ts';
@@ -45,8 +44,8 @@ export type SplitPlan = {
   readonly steps: number;
   /** The result of round 1, if that round is the linear stage and takes no steps. */
   readonly linearRound: TrainingResult | null;
-  /** Returns the parameters to continue from after `step` steps, if the journal has none for these examples. */
-  readonly startFrom: (published: NamedTensors, step: number, progress: ProgressOptions) => Promise<Float32Array>;
+  /** Returns the parameters to continue from, if the journal has none for these examples. */
+  readonly startFrom: (published: NamedTensors) => Float32Array;
   /** Returns the round's model. `parameters` has the values of `tuned`, in one array. */
   readonly publish: (
     trained: TrainedRound & { readonly parameters: Float32Array },
@@ -82,8 +81,7 @@ export async function planWithLinearStage(
   const { revision, hasIntercepts } = linear;
   const rows = texts.length;
   const task = linearTaskOf(recipe, linear, [...headParameterNames]);
-  const train = linearRows(texts, linear, { width: config.hiddenSize });
-  const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision, hasIntercepts });
+  const site = new BagSite({ ...labelSpace, train: texts, validation: heldOut, encoder, revision, hasIntercepts });
   const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
   const fit = async (countsWords: boolean) => {
     const stage = await site.run(
@@ -115,13 +113,13 @@ export async function planWithLinearStage(
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), ...numbers, epochs, learningRate }, steps),
       roundRules: { labelOffsets, offsetsByHospital: offsetsByHospital(labelOffsets, texts, linear) },
-      passagesBy: plan.readsKeyPassages && train.length === rows ? frozen : undefined,
+      passagesBy: plan.readsKeyPassages ? frozen : undefined,
     },
     steps,
     linearRound: rounds > 1 ? { adapter: packed, examples: rows, loss: stage.facts.loss } : null,
     startFrom: (published) => {
       const { adapter, fineTuning } = unpack(published);
-      return Promise.resolve(flatParameters(layout, fineTuning === 'kept' ? adapter : stage.start));
+      return flatParameters(layout, fineTuning === 'kept' ? adapter : stage.start);
     },
     publish: async ({ tuned, published }, progress) => {
       const earlier = unpack(published);

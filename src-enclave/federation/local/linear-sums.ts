@@ -112,7 +112,7 @@ export function linearSums<Event>(
       const frozen = form ? null : await expectDefined(surroundings.frozen, 'frozen model')();
       if (site === null) {
         const maxRows = rows.aggregation === 'fedavg' ? undefined : rows.aggregation.mostRows;
-        const train = linearRows(rows.texts, terms, { width: frozen?.encoder.width ?? 0, form, maxRows });
+        const train = linearRows(rows.texts, { form, maxRows });
         const isSample = train.length < rows.texts.length;
         const reason =
           train.length === maxRows ? 'The study’s terms set this limit.' : 'More would not fit into memory.';
@@ -123,10 +123,10 @@ export function linearSums<Event>(
               : `Reading ${train.length} training texts to fit the linear models.`,
           );
         const termKey = Buffer.from(membership.shared, 'base64');
-        const { countsProfile, readsStatements, revision, hasIntercepts } = terms;
+        const { revision, hasIntercepts } = terms;
         const model = frozen
           ? { ...frozen.labelSpace, encoder: frozen.encoder }
-          : { classes: form?.fields.length ?? 0, isMultiLabel: true, form, countsProfile, readsStatements };
+          : { classes: form?.fields.length ?? 0, isMultiLabel: true, form };
         site = new LinearSite({ ...model, train, validation, termKey, revision, hasIntercepts });
         check = onSwapped && labelCheck({ ...model, train, revision });
       }

@@ -17,12 +17,8 @@ export const linearTaskOf = (
   isPair: hasPair(recipe.task),
   describedLabels: recipe.describedLabels,
   form: recipe.form,
-  tuningPolicy: recipe.tuningPolicy,
   isCompressed: recipe.isCompressed,
   headTensors,
   revision: linear.revision,
   hasIntercepts: linear.hasIntercepts,
-  countsCues: linear.countsCues,
-  countsProfile: linear.countsProfile,
-  readsStatements: linear.readsStatements,
 });

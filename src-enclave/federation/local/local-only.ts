@@ -26,7 +26,7 @@ import { evaluateModel, evaluationBatch, type Evaluator } from '../../ml/trainin
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { recipeOfTerms } from '../../ml/recipe/stored.ts';
-import { policyOf } from '../../common/options/tuning-policy.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 export type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
   /** The site's index, which selects its stream of random numbers. */
@@ -106,7 +106,7 @@ export function recipeInStudy(
           { ...recipe, isSplit: mode === 'split', rows, open: fitted },
         );
   };
-  const warmup = isHeadFirst ? policyOf(recipe).warmup : warmupOf(recipeOfTerms(terms));
+  const warmup = isHeadFirst ? tuningConstants.warmupFraction : warmupOf(recipeOfTerms(terms));
   return { warmup, ...recipe, stream: hospitals.indexOf(hospital), numbers };
 }
 
@@ -121,9 +121,7 @@ export function numbersInSimulation(
   const { data, training, privacy } = plan;
   const { mode, split } = decodePlan(plan);
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
-  // Runs of release 0.3.0 have no policy, and must resume with the federation's numbers.
-  const isFitted =
-    (mode === 'steps' || split?.schedule !== undefined) && !privacy && training.tuningPolicy !== undefined;
+  const isFitted = (mode === 'steps' || split?.schedule !== undefined) && !privacy;
   if (training.headFirst === undefined && !isFitted) return { numbers: () => ofFederation, isTuningAsked: true };
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
   const arePassesOpen = mode === 'steps' || (options.dpSgd ?? scheduleOfSplit(split)) !== undefined;

@@ -13,7 +13,6 @@ import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
 import type { DpSgdOptions } from '../../ml/training/dp/dp-sgd.ts';
 import { evaluateModel, evaluationBatch, type Evaluation } from '../../ml/training/evaluation/evaluation.ts';
-import { startFromHead } from '../../ml/training/head-first/fit-head.ts';
 import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
@@ -95,7 +94,7 @@ function plainResults(
 
 /** Returns the plan without a linear stage: every round takes equally many steps and publishes the bare adapter. */
 function plainPlan(session: ModelSession, training: SplitTraining): SplitPlan {
-  const { recipe, rounds, initial, privacy, examples } = training;
+  const { recipe, rounds, privacy, examples } = training;
   const { texts } = examples;
   const { layout } = session.definition;
   const schedule = recipe.split?.schedule;
@@ -103,22 +102,15 @@ function plainPlan(session: ModelSession, training: SplitTraining): SplitPlan {
     ? scheduledNumbers(recipe, schedule.fitted, texts.length)
     : { batch: batchInStudy({ recipe, rounds }, texts.length), epochs: rounds * recipe.epochs };
   const steps = privacy?.steps ?? numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
-  // Runs and studies that began before split training had a linear stage fit only the head first.
-  const head = recipe.headFirst && !privacy ? startFromHead(new FrozenModel(session, initial), texts) : null;
   return {
-    tuning: planTuning(
-      { mode: 'split', tuningPolicy: recipe.tuningPolicy, divergence: divergenceCheckOf(recipe) },
-      null,
-    ),
+    tuning: planTuning({ mode: 'split', divergence: divergenceCheckOf(recipe) }, null),
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), ...numbers }, steps),
       ...(privacy && { privacy }),
-      ...(head && { roundRules: { labelOffsets: head.labelOffsets } }),
     },
     linearRound: null,
     steps,
-    startFrom: async (published, step, progress) =>
-      head && step === 0 ? await head.parameters(progress) : flatParameters(layout, published),
+    startFrom: (published) => flatParameters(layout, published),
     ...plainResults(session, training),
   };
 }
@@ -156,8 +148,8 @@ export class SplitTrainer {
 
     const isResumed = saved && !saved.isStale && saved.snapshot.step >= before && saved.snapshot.step <= end;
     let origin = published;
-    const startOfRound = async () => this.#snapshotAt(before, await plan.startFrom(origin, before, progress), saved);
-    const start = isResumed ? saved.snapshot : await startOfRound();
+    const startOfRound = () => this.#snapshotAt(before, plan.startFrom(origin), saved);
+    const start = isResumed ? saved.snapshot : startOfRound();
     // A round reports the mean loss of its own steps, so a sum that began in an earlier round is dropped.
     const savedSince = saved?.lossSince ?? before;
     const keepsSum = start.step > before && (savedSince >= before || start.step === end);
@@ -184,7 +176,7 @@ export class SplitTrainer {
       },
       attempt: async function* (withRates, afterStep) {
         const isRestart = state.watch.restarts > restartsBefore;
-        const snapshot = isRestart ? await startOfRound() : first;
+        const snapshot = isRestart ? startOfRound() : first;
         const current = new Trainer(session, examples.texts, withRates, { snapshot, inPlace: true });
         const report = async function* (step: TimedStep): AsyncGenerator<Event, Next, void> {
           yield* tell({

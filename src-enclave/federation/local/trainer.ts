@@ -19,10 +19,8 @@ import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import type { LinearTerms } from '../../common/wire/linear-sums.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
-import { maxWindowsOf } from '../../ml/recipe/linear-rows.ts';
 import { trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
-import { windowCount } from '../../ml/training/batching/windows.ts';
 import { countLabels } from '../../ml/training/collapse-detection.ts';
 import { roundRules, reportedLabelCounts } from '../../ml/training/federated/round-rules.ts';
 import { StepGradients } from '../../ml/training/federated/step-gradients.ts';
@@ -53,7 +51,7 @@ export type Site = Pick<
 /** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
 type AnsweredStep = TimedStep & Readonly<Record<'round' | 'before' | 'ahead', number>>;
 
-type StepHost<Event> = Pick<MaskingOptions, 'isCompressed' | 'minOtherRows' | 'onMemberRows'> & {
+type StepHost<Event> = Pick<MaskingOptions, 'isCompressed' | 'onMemberRows'> & {
   /** The secret that rows are sampled with. Without it they follow from the seed alone, as in a simulation. */
   readonly samplingSecret?: string | undefined;
   readonly session: () => ModelSession;
@@ -107,14 +105,12 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
     frozen: host.frozen,
     secret: host.samplingSecret,
   });
-  const windows = windowCount(texts);
   const minBatch = Math.min(host.minRows, texts.length);
   return {
     rows: texts.length,
     masking: maskingOf(site, {
       membership: host.membership,
       isCompressed: host.isCompressed,
-      minOtherRows: host.minOtherRows ?? null,
       onMemberRows: host.onMemberRows,
       noise: noise && { ...noise, journal: host.journal },
     }),
@@ -126,10 +122,7 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
       await host.charge?.(noise && privacySpent(noise, stepsCharged(noise, part)));
       const batch = Math.max(question.batch, minBatch);
       const session = host.session();
-      const readsKeyPassages =
-        windows <= maxWindowsOf(host.linear?.terms, session.definition.config.hiddenSize)
-          ? question.readsKeyPassages
-          : undefined;
+      const { readsKeyPassages } = question;
       const labelOffsets = question.labelOffsets && ownLabelOffsets(question.labelOffsets, texts, host.linear?.terms);
       const { answer, told } = await gradients.answer(
         session,
@@ -190,7 +183,7 @@ async function afterLinearStage(
     ...options,
     learningRate,
     roundRules: { ...offsets, ...options.roundRules },
-    passagesBy: model && windowCount(texts) <= maxWindowsOf(terms, model.features.width) ? model : undefined,
+    passagesBy: model,
   };
 }
 

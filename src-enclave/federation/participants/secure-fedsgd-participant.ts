@@ -26,13 +26,7 @@ import {
 import { drawsFromAll } from '../../common/schemas/study/unattested.ts';
 import { minHospitalsInSum, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { encodeFrame, type Sender } from '../../common/wire/federation-messages.ts';
-import {
-  minOtherRowsInSum,
-  minRowsInSum,
-  type Member,
-  type Membership,
-  type StepSum,
-} from '../../common/wire/masked-steps.ts';
+import { minRowsInSum, type Member, type Membership, type StepSum } from '../../common/wire/masked-steps.ts';
 import { StepMasks } from '../../security/secagg/step-masks.ts';
 import { noisyFixedPoint } from '../../security/secagg/step-fixed-point.ts';
 import type { Draw, Sampling } from '../../ml/training/federated/step-gradients.ts';
@@ -73,8 +67,6 @@ export type MaskingOptions = SumRule & {
   readonly noise: DistributedDpSgd | null;
   /** True if the server is not attested. Every hospital then contributes rows to every step. */
   readonly isUnattested?: boolean;
-  /** The minimum number of a step's rows outside any one hospital. Null for the terms of earlier releases, which have none. */
-  readonly minOtherRows?: number | null;
   /** This comes from the terms. A server that could ask for both formats would learn the values that one of them clamps. */
   readonly isCompressed?: boolean | undefined;
   /** Called for each request with the row counts that its members have authenticated. */
@@ -87,7 +79,7 @@ export function maskingOf(
   {
     membership,
     ...own
-  }: Pick<MaskingOptions, 'noise' | 'isCompressed' | 'minOtherRows' | 'onMemberRows'> & {
+  }: Pick<MaskingOptions, 'noise' | 'isCompressed' | 'onMemberRows'> & {
     readonly membership?: Membership | undefined;
   },
 ): MaskingOptions | undefined {
@@ -240,7 +232,7 @@ export class SecureFedSgdParticipant {
   }
 
   #work(question: Question, { name, place, rows }: Asked): Work {
-    const { noise, hospitals, membership, isUnattested, minOtherRows = minOtherRowsInSum } = this.#options;
+    const { noise, hospitals, membership, isUnattested } = this.#options;
     const { batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
     if (noise !== null) return this.#dpSgdWork(question, name, noise);
     // Steps move through shuffled epochs only if the sum includes all hospitals of the study. For any other set, rows are sampled again
@@ -262,7 +254,7 @@ export class SecureFedSgdParticipant {
         ...passagesIn(question),
       ]);
     const always = isUnattested ? rows.length : minHospitalsInSum;
-    const { weight, ...taken } = takenRows(question, { place, rows, own: this.#own.rows }, { always, minOtherRows });
+    const { weight, ...taken } = takenRows(question, { place, rows, own: this.#own.rows }, always);
     return {
       draw: taken.count === 0 ? null : { kind: 'rows', order: order + replacedKeysIn(membership), ...taken },
       wordsOf: (gradient, loss) => this.#format.encode(gradient, loss, weight, rows.length),
@@ -290,7 +282,7 @@ export class SecureFedSgdParticipant {
       wordsOf: async (gradient) => {
         const digest = sha256Hex(`${own} ${sha256Hex(bytesOf(gradient))}`);
         if (!(await this.#spend({ part, digest }, noise))) return null;
-        // The seed includes this hospital's share of the noise variance, unless the share is the one that earlier releases used. Reusing
+        // The seed includes this hospital's share of the noise variance, unless that is the usual share. Reusing
         // the same random draws at two scales would let the server subtract the noise.
         const scale = share === 1 / (ids.length - 1) ? '' : ` ${share}`;
         const { normal } = secretDraws(await noise.key(), `share ${digest}${scale}`);

@@ -139,11 +139,12 @@ export class StudyCounts {
   }
 
   views(): readonly CountView[] {
-    return [...this.#sums].flatMap(([topic, sum]) =>
-      topic === 'validation' && !this.#options.places().some(({ hospital }) => this.validates(hospital))
-        ? []
-        : this.#viewOf(topic, sum),
-    );
+    const { places, rounds } = this.#options;
+    // No hospital tests the model of a study whose terms are retired.
+    const isTested = rounds.state.earlyEnd?.isRetired !== true;
+    const hasValidators = places().some(({ hospital }) => this.validates(hospital));
+    const isShown = { feasibility: true, results: isTested, validation: isTested && hasValidators };
+    return [...this.#sums].flatMap(([topic, sum]) => (isShown[topic] ? this.#viewOf(topic, sum) : []));
   }
 
   /** Returns a status sentence about the counts, or null if the status of the rounds applies instead. */

@@ -48,6 +48,7 @@ import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts'
 import { DeltaFiles } from '../shared/sparse-deltas.ts';
 import { deltaReply } from './delta-requests.ts';
 import { queryBudget } from './query-budget.ts';
+import { hasRetiredTerms } from '../../migrations/terms.ts';
 
 /** The maximum number of transfers held in memory at once, in each direction. */
 const transfersAtOnce = 8;
@@ -109,6 +110,9 @@ export class StudyServer {
       trainers: () => places().filter(({ hospital }) => !this.#counts.validates(hospital)),
     });
     this.#serverLayers = this.#openServerLayers();
+    // Ending such a study leaves its office the last model, and deletes the hidden states of a split study.
+    if (hasRetiredTerms(terms) && this.view().state !== 'finished')
+      this.#rounds.take((coordinator) => coordinator.steer({ kind: 'end', isRetired: true }));
     if (this.isFinished) this.#endServerLayers();
     this.#rounds.armDeadline();
   }

@@ -4,18 +4,12 @@
 
 import { sumOf } from '../../common/base/sums.ts';
 import { maxHeadRows } from '../../common/schemas/study/study.ts';
+import { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
 
 type Step = { readonly part: number; readonly batch: number; readonly isHeadOnly?: true | undefined };
 
 /** `rows` holds the row count of each member, `place` is this hospital's index among them, and `own` its row count without any cap. */
 type Members = { readonly rows: readonly number[]; readonly place: number; readonly own: number };
-
-type Rule = {
-  /** This many of the largest hospitals contribute rows to every step, even if one of them dwarfs the others. */
-  readonly always: number;
-  /** The minimum number of a step's rows outside any one hospital. Null for terms of earlier releases, whose batch size is only a mean. */
-  readonly minOtherRows: number | null;
-};
 
 /** The hospital takes `count` rows from position `from` of its epochs, and `pace` rows in an average step. */
 type Range = { readonly from: number; readonly count: number; readonly pace: number };
@@ -33,12 +27,12 @@ const bySize = (rows: readonly number[]): number[] =>
  * Rounds all hospitals' paces together, by systematic sampling (Madow 1949): they are laid end to end, and each hospital takes the whole
  * numbers that fall into its interval. The total of adjacent hospitals is then never below the whole part of their paces' sum.
  */
-function roundedTogether({ part, batch }: Step, { rows, place }: Members, always: number, minOtherRows: number): Range {
+function roundedTogether({ part, batch }: Step, { rows, place }: Members, always: number): Range {
   const [order, all] = [bySize(rows), sumOf(rows)];
   const others = all - Math.max(...rows);
   const paces = order.map((member, rank) => {
     const own = rows[member] ?? 0;
-    const forOthers = rank === 0 ? 0 : (minOtherRows * own) / Math.max(1, others);
+    const forOthers = rank === 0 ? 0 : (minOtherRowsInSum * own) / Math.max(1, others);
     return Math.min(Math.ceil(own / 2), Math.max((batch * own) / all, forOthers, rank < always ? 1 : 0));
   });
   const edge = (rank: number): number => Math.round(units * sumOf(paces.slice(0, rank)));
@@ -52,23 +46,13 @@ function roundedTogether({ part, batch }: Step, { rows, place }: Members, always
   return { from, count: countAt(part % units), pace: (end - start) / units };
 }
 
-/** Rounds this hospital's pace by itself. The hospitals' turns are staggered, so that all steps have a similar number of rows. */
-function roundedAlone({ part, batch, isHeadOnly }: Step, { rows, place, own }: Members, always: number): Range {
-  const half = Math.ceil(own / 2);
-  if (isHeadOnly) return { from: 0, count: Math.min(half, maxHeadRows), pace: Math.min(half, maxHeadRows) };
-  const paceOf = (some: readonly number[]): number => batch * (sumOf(some) / sumOf(rows));
-  const isLarge = bySize(rows).indexOf(place) < always;
-  const pace = Math.min(half, Math.max(paceOf(rows.slice(place, place + 1)), isLarge ? 1 : 0));
-  const begun = part * pace + (paceOf(rows.slice(0, place)) % 1);
-  return { from: Math.floor(begun), count: Math.floor(begun + pace) - Math.floor(begun), pace };
-}
-
-/** Returns the range of rows that a hospital uses in a step, and the weight of their mean gradient. */
-export function takenRows(step: Step, members: Members, { always, minOtherRows }: Rule): Range & { weight: number } {
-  const range =
-    minOtherRows === null || step.isHeadOnly
-      ? roundedAlone(step, members, always)
-      : roundedTogether(step, members, always, minOtherRows);
+/**
+ * Returns the range of rows that a hospital uses in a step, and the weight of their mean gradient.
+ * @param always This many of the largest hospitals contribute rows to every step, even if one of them dwarfs the others.
+ */
+export function takenRows(step: Step, members: Members, always: number): Range & { weight: number } {
+  const forHead = Math.min(Math.ceil(members.own / 2), maxHeadRows);
+  const range = step.isHeadOnly ? { from: 0, count: forHead, pace: forHead } : roundedTogether(step, members, always);
   const share = (members.rows[members.place] ?? 0) / sumOf(members.rows);
   return { ...range, weight: range.count === 0 ? 0 : (share * range.count) / range.pace };
 }

@@ -73,7 +73,7 @@ export function padSizesOf(
   };
   const traffic = trafficIn(extent.steps);
   const atMost = padBytesAtMost(terms, Math.max(rows, extent.rows / terms.hospitals.length));
-  // Under earlier terms, a hospital cannot wait for a further book.
+  // The books of a simulation are not delivered by hand.
   if (!terms.waitsForPads) return { suggested: atMost, expected: atMost, toBegin: 0 };
   return {
     suggested: Math.min(atMost, inWholeMegabytes(allowanceOf(terms) + margins.study * traffic)),

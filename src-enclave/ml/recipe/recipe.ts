@@ -60,7 +60,7 @@ export type Recipe = Readonly<Omit<StudyRecipe, 'from' | 'keptLayers' | 'headFir
 };
 
 /** The options that `train` and `simulate` have in common. */
-export type SharedOptions = Omit<TrainOptions, 'patience' | 'shielded' | 'newHead' | 'folds'>;
+export type SharedOptions = Omit<TrainOptions, 'command' | 'patience' | 'shielded' | 'newHead' | 'folds'>;
 
 /** Returns the configuration for training selected weight rows of the base model (SPF), if the user chose it. */
 export function sparseOf({ spf, spfRanking }: Pick<SharedOptions, 'spf' | 'spfRanking'>): {

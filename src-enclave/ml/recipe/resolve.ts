@@ -7,7 +7,7 @@ import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/option
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { hasOffsets, specOf, supports, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
-import { recipeRevision as revision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
+import { extractorRevision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
@@ -25,7 +25,7 @@ import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { splitWithLinearStage, splitWithSchedule } from './split.ts';
-import { newPolicyFor, policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
+import { newPolicyFor, tuningConstants } from '../../common/options/tuning-policy.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -96,7 +96,7 @@ function extractorOnly(
 ): Recipe {
   const linear = {
     words: true,
-    revision,
+    revision: extractorRevision,
     usesAllRows: true,
     ...(hasChoices(form) && { countsCues: true as const }),
     countsProfile: true,
@@ -198,7 +198,7 @@ function centralised(recipe: Recipe, { options, model, data }: Inputs): Recipe {
   const isPublished = model.hasPublishedHead && open.includes('headLearningRate');
   const given = isPublished ? { ...recipe, headLearningRate: publishedHeadRate } : recipe;
   const isLong = recipe.headFirst !== null && data.isLong;
-  const ampleSteps = recipe.headFirst ? policyOf(recipe).ampleSteps : undefined;
+  const ampleSteps = recipe.headFirst ? tuningConstants.linearStage.ampleSteps : undefined;
   return { ...recipe, ...trainingRecipe(given, { ...recipe, rows: data.rows, open, isLong, ampleSteps }) };
 }
 
@@ -298,7 +298,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     // Under differential privacy, no hyperparameter is adapted to the row count.
     open: isPrivate ? [] : openNumbers(options),
     usesSecureAggregation: isSecure(aggregation),
-  }).lengthFor(data.rows, { rounds, isLong, ampleSteps: linear && policyOf(recipe).ampleSteps });
+  }).lengthFor(data.rows, { rounds, isLong, ampleSteps: linear && tuningConstants.linearStage.ampleSteps });
   const isLengthOpen =
     open.includes('epochs') && (isLong ? linear !== undefined && !linear.isFinal : restarts !== null);
   return {
@@ -324,7 +324,7 @@ function proposalFor(recipe: Recipe, asked: FederationOptions, { model, data }: 
   );
   // The linear stage takes the first round and replaces the head-only steps. The estimate assumes that it fits well.
   const tuning = linear ? Math.max(1, rounds - 1) : rounds;
-  const settings = { ...plan, ...linear, tuningPolicy: recipe.tuningPolicy, mode: 'synchronous' } as const;
+  const settings = { ...plan, ...linear, mode: 'synchronous' } as const;
   const known = { ...planTuning(settings, linear && data ? { counts: data } : null), rounds: tuning };
   return proposeTogether({
     labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),

@@ -51,7 +51,7 @@ function gradientLimits(terms: StudyTerms): Pick<ResponseLimits, 'gradients' | '
 
 /** Returns the sums of one fit: the counts, the vocabulary, the counts by label, the gradients, the blend and its histogram. */
 function sumsOfFit({ recipe: { form, labels } }: StudyTerms, linear: LinearTerms): number {
-  if (form !== undefined) return maxExtractorSums(form, linear);
+  if (form !== undefined) return maxExtractorSums(form);
   const gradients = Math.max(...Object.values(settings).map(({ maxEvaluations }) => maxEvaluations));
   const ofTerms = isForManyLabels(linear) ? maxTermSums(labels.length) : maxVocabularySums(labels.length) + 3;
   return 1 + (linear.words ? ofTerms : 0) + gradients + maxBlendSums + 1;

@@ -9,7 +9,7 @@ import { passesOf, type Recipe } from './recipe.ts';
 import { divergenceCheckOf } from '../training/divergence.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import { policyOf, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
+import { policyOf, tuningConstants, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
 
 export type TrainerNumbers = TrainingNumbers & {
   readonly seed: number;
@@ -22,7 +22,7 @@ export function warmupOf(recipe: Recipe): number {
   const { warmup, plannedWarmup, federation, split, privacy } = recipe;
   const isForEveryMode = policyOf(recipe).treatsModesAlike === true && !privacy;
   const hasWarmup = isForEveryMode || federation === null || federation.mode === 'steps' || split?.linear !== undefined;
-  return plannedWarmup ?? warmup ?? (hasWarmup ? policyOf(recipe).warmup : 0);
+  return plannedWarmup ?? warmup ?? (hasWarmup ? tuningConstants.warmupFraction : 0);
 }
 
 /** Returns the hyperparameters that `trainerOptions` needs, with the default warm-up filled in. */
@@ -33,14 +33,13 @@ export const trainerNumbers = (recipe: Recipe): TrainerNumbers & RecordedPolicy 
 
 /** Returns the coordinator's plan for synchronous training, or null for training in rounds. */
 export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
-  const { task, adapter, labels, tuningPolicy, batch, weightDecay, restarts, dpSgd, federation } = recipe;
+  const { task, adapter, tuningPolicy, batch, weightDecay, restarts, dpSgd, federation } = recipe;
   if (federation?.mode !== 'steps') return null;
   const { rounds, aggregation, steps, linear } = federation;
   return {
     ...steppingPlan({
       task,
       adapter,
-      labels,
       tuningPolicy,
       rounds,
       passes: passesOf(recipe),

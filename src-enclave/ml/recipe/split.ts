@@ -2,7 +2,7 @@
 // are adapted to those rows: as in synchronous training after a linear stage, and otherwise as in `train`.
 
 import { tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
-import { policyOf } from '../../common/options/tuning-policy.ts';
+import { policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
@@ -35,7 +35,7 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
   if (!split || !federation || !headFirst || privacy) return null;
   const { rounds, aggregation } = federation;
   const tuned = open.includes('learningRate') ? withTuningRate(recipe, options) : recipe;
-  const { ampleSteps } = policyOf(recipe);
+  const { ampleSteps } = tuningConstants.linearStage;
   const numbers = data && splitNumbers(tuned, open, { rows: data.rows, isLong: data.isLong, rounds, ampleSteps });
   const epochs = numbers ? numbers.epochs / rounds : recipe.epochs;
   const factor = tuningFactor(options);

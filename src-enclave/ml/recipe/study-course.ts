@@ -58,20 +58,18 @@ export function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tun
   const length = plan.lengthFor(allRows, { ...tuning, rounds: tuningRounds });
   const share = (length.batch * rows) / allRows;
   // Without secure aggregation, a hospital whose share is below the smallest batch skips steps.
-  const batch = isSecure ? share : Math.max(plan.leastRows, share, plan.takesTurns ? length.batch / 2 : 0);
+  const batch = isSecure ? share : Math.max(plan.leastRows, share);
   return { epochs: length.passes, steps: Math.ceil((tuningRounds * length.steps * share) / batch), batch };
 }
 
 export function tuningOf(terms: StudyTerms, { allRows, tokens }: HospitalSize): TuningPlan {
-  const { mode, linear, isSecure } = decodeTerms(terms);
+  const { mode, linear } = decodeTerms(terms);
   const { windows } = readingOf(terms, tokens);
   const counts = { rows: allRows, windows: allRows * windows };
   return planTuning(
     {
       ...linear,
-      tuningPolicy: recipeOfTerms(terms).tuningPolicy,
       mode: mode === 'steps' ? 'synchronous' : mode,
-      usesSecureAggregation: isSecure,
     },
     linear ? { counts } : null,
   );

@@ -5,13 +5,7 @@
 import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { hasFields, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import type { TuningPlan } from './linear/tuning-plan.ts';
-import {
-  lengthDefaults,
-  type Learner,
-  taskDefaults,
-  tuningConstants,
-  policyOf,
-} from '../../common/options/tuning-policy.ts';
+import { lengthDefaults, type Learner, taskDefaults, tuningConstants } from '../../common/options/tuning-policy.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
@@ -67,15 +61,7 @@ const [smallBatch, smallestBatch] = [8, 4];
  * et al., arXiv 2205.10287).
  */
 export function trainingRecipe(given: TrainingNumbers, toTrain: ToTrain): TrainingNumbers {
-  const {
-    rows,
-    task,
-    tuningPolicy,
-    open,
-    minBatchRows = smallestBatch,
-    isLong = false,
-    ampleSteps = Infinity,
-  } = toTrain;
+  const { rows, task, open, minBatchRows = smallestBatch, isLong = false, ampleSteps = Infinity } = toTrain;
   const { enoughSteps: enough, maxEpochs } = lengthDefaults(toTrain);
   const usualBatch = taskDefaults(toTrain).batch;
   const isOpen = (name: TrainingNumber): boolean => open.includes(name);
@@ -93,7 +79,8 @@ export function trainingRecipe(given: TrainingNumbers, toTrain: ToTrain): Traini
   const generates = isGenerative(task) || hasFields(task);
   if (!generates && !isLong) addPasses();
   if (!isLong) halveTo(smallestBatch);
-  if (generates) addPasses(policyOf({ tuningPolicy }).hasEqualEpochs && isOpen('batch') ? smallestBatch : batch);
+  // They get the epochs of `train` even where their batches must be larger, because more epochs would overfit.
+  if (generates) addPasses(isOpen('batch') ? smallestBatch : batch);
   // If the user chose the batch size, the learning rates are not scaled.
   const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch)) : 1;
   return { batch, epochs, ...scaledRates(given, share, open) };

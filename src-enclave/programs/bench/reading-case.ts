@@ -19,7 +19,7 @@ function readerOf({ config }: Checkpoint) {
   const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
   const definition = new ModelDefinition(config, { kind: 'head' }, head);
   const { task } = samples.letters;
-  return { definition, reading: { ...chooseReading({ task, maxTokens: null, readsWhole: true }, definition), task } };
+  return { definition, reading: { ...chooseReading({ task, maxTokens: null }, definition), task } };
 }
 
 export type Letters = {

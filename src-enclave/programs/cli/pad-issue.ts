@@ -42,8 +42,6 @@ export async function issuePads(study: string, target: string, asked: Invocation
     size === null &&
       decodeTerms(terms).mode === 'split' &&
       'This size does not include hidden states. If a hospital runs out, it waits for a further book.',
-    !terms.waitsForPads &&
-      'An earlier release created this study. Its server and these hospitals must upgrade to use the books.',
   ].filter((warning) => warning !== false);
   print({ ...made, halfBytes, ...(warnings.length > 0 && { warnings }) }, [
     `Each new pad book holds ${formatBytes(halfBytes)} for each direction. Deliver these folders by hand:`,

@@ -44,7 +44,7 @@ async function retrain(retraining: Retraining, data: HospitalData, asked: Invoca
   const open = datasetAccess(data, context.nowMs);
   const start = (signal: AbortSignal) => {
     const events =
-      'hospitals' in options
+      options.command === 'simulate'
         ? context.commands.simulate(options, signal, open)
         : context.commands.train(options, signal, open);
     return descent?.follow(events, out) ?? events;

@@ -173,7 +173,7 @@ async function openEnclave(
       const usesProtocol = choice.kind === 'simulate' && choice.usesProtocol === true;
       const parts = { pausePoint, onHeartbeat, ...(usesProtocol && protocol), openEngine: shielding.openEngine };
       const events =
-        'hospitals' in options
+        options.command === 'simulate'
           ? simulate(options, signal, { ...parts, datasets: hospital.open })
           : train(options, signal, hospital.openForRun, shielding.openEngine, undefined, {
               pausePoint,

@@ -45,6 +45,8 @@ import { StandingWatch } from './standing-watch.ts';
 import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundParts } from '../../federation/local/trainer.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { hasRetiredTerms } from '../../migrations/terms.ts';
 
 export type HospitalSurroundings = ParentServices &
   Route & {
@@ -65,7 +67,10 @@ type LocalEvent =
 /** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {
   await whileOpen(job, surroundings, {
-    expect: (invitation, folder) => expectConnectable(invitation, job, folder, surroundings.connect),
+    expect: (invitation, folder) => {
+      if (hasRetiredTerms(invitation.terms)) throw failureFor('study-invalid', 'studyRetired');
+      expectConnectable(invitation, job, folder, surroundings.connect);
+    },
     work: async (opened) => {
       await new HospitalRun(opened, surroundings).run().catch(async (error: unknown) => {
         // The study was called off, so it will not resume.

@@ -280,7 +280,7 @@ async function rowsFor(
   const ownStage = recipe.form ? undefined : summedStageOf(terms);
   const sizes = sizesOf(Object.values(encoded).flatMap(({ texts }) => texts));
   const space = isOwnEngine
-    ? await expectRowSpace(sizes, ownStage?.usesAllRows ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
+    ? await expectRowSpace(sizes, ownStage ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
     : null;
   if (space !== null)
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {
@@ -299,12 +299,8 @@ async function rowsFor(
       : null;
   const validation = encoded.validation.texts;
   const place = hospitals.indexOf(job.hospital ?? '');
-  // Virtual hospitals share one validation set. Release 0.2.0 also divided that of a real hospital, and its running studies must keep
-  // their rows, or the hospital would stop contributing exact sums (linear-participant.ts). The linear extractor uses no validation rows.
-  const isDealt =
-    job.data.rows === null
-      ? stage !== undefined && stage.revision === undefined
-      : (stage ?? recipe.keepsBestRound) !== undefined;
+  // Virtual hospitals share one validation set.
+  const isDealt = job.data.rows !== null && (stage ?? recipe.keepsBestRound) !== undefined;
   return {
     train,
     heldOut: isDealt

@@ -55,7 +55,6 @@ async function* trainAndEvaluateLocalOnly(
   const terms = decodeTerms(invitation.terms);
   const settings: TuningSettings = {
     mode: 'local-only',
-    tuningPolicy: terms.recipe.tuningPolicy,
     isMultiLabel: hasLabelSets(terms.recipe.task),
     restarts: terms.restarts,
     divergence: divergenceCheckOf(terms.recipe),

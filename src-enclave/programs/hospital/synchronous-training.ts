@@ -30,7 +30,6 @@ export function stepAnswers(
     frozen: plan.head && frozen,
     minRows: plan.leastRows,
     isCompressed: recipe.isCompressed,
-    minOtherRows: plan.minOtherRows ?? null,
     samplingSecret: folder.samplingSecret,
     onMemberRows,
     sendsLabelCounts: restarts > 0,

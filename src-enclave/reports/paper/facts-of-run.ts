@@ -9,8 +9,8 @@ import { clauses } from '../../common/i18n/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { besideEpsilon, resultOfRun, type ResultModel } from '../../common/schemas/results/result-model.ts';
 import type { NoisyTraining, PlannedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
-import { policyOf } from '../../common/options/tuning-policy.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
+import { averagedModels } from '../../migrations/recipe.ts';
 
 /** Returns the DP-SGD schedule if all parties have the same one. */
 function sharedSchedule({ parties }: PlannedPrivacy): NoisyTraining | undefined {
@@ -29,7 +29,7 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
     aggregation: federation?.aggregation ?? 'fedavg',
     adapter: adapterSentence(recipe),
     describedLabels: adapter.describedLabels,
-    averagesModels: policyOf({ ...result.linear, tuningPolicy: training.tuningPolicy }).averagesModels,
+    averagesModels: averagedModels(training, result.linear ?? undefined),
     partition: federation?.partition,
     isLora: adapter.kind === 'lora',
     settings: clauses(

@@ -29,8 +29,8 @@ import {
 } from '../../common/schemas/results/result-model.ts';
 import { countForLabel, withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
 import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
-import { policyOf } from '../../common/options/tuning-policy.ts';
 import { scheduleOfSplit } from '../../common/schemas/results/run-events.ts';
+import { averagedModels } from '../../migrations/recipe.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -58,7 +58,7 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
     aggregation,
     adapter: adapterSentence(recipe),
     describedLabels: recipe.describedLabels,
-    averagesModels: policyOf({ ...result.linear, tuningPolicy: recipe.tuningPolicy }).averagesModels,
+    averagesModels: averagedModels(recipe, result.linear ?? undefined),
     targetSensitivity: recipe.targetSensitivity,
     isLora: recipe.adapter === 'lora',
     settings: clauses(

@@ -57,7 +57,7 @@ async function openSide(source: PadSource, link: Link, namesBook: boolean): Prom
 }
 
 /**
- * @param namesBook True to name even a book without a key first. Servers up to release 0.4.0 refuse that message.
+ * @param namesBook True to name even a book without a key first.
  * @returns True if this side's marks were behind the peer's, because they were restored or cloned.
  * @throws ChannelError pad-other-book, and any error from opening the server's side.
  */

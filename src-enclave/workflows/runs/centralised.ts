@@ -5,7 +5,6 @@ import { tuningFactor } from '../../common/options/default-hyperparameters.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import { bytesOfStates } from '../../ml/training/activations/cut-parts.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
-import { learnAsBefore } from '../../ml/training/head-first/earlier/learn.ts';
 import { learnHeadFirst, type Tune } from '../../ml/training/head-first/head-first.ts';
 import type { Learned } from '../../ml/training/head-first/learned.ts';
 import { localSafeguards, type LocalRecipe } from '../../federation/local/local-only.ts';
@@ -58,10 +57,9 @@ export function tuningSettings(
   mode: 'train' | 'local-only',
   isTuningAsked: boolean,
 ): TuningSettings {
-  const { headFirst, tuningPolicy, restarts = null } = prepared.plan.training;
+  const { headFirst, restarts = null } = prepared.plan.training;
   return {
     mode,
-    tuningPolicy,
     isMultiLabel: hasLabelSets(prepared.plan.data.task),
     revision: headFirst?.revision,
     tuningFactor: tuningFactor(options),
@@ -154,18 +152,15 @@ export async function* trainCentralised(
     yield* context.emit({ kind: 'evaluation', ...place, ...evaluation });
     if (!isFinal) yield* reportLinearModel(context, model, evaluation.metrics, 'validation');
   };
-  return yield* learnHeadFirst(
-    {
-      ...inputs,
-      frozen: expectDefined(frozen ?? undefined, 'frozen model'),
-      evaluator,
-      countsWords: plan.training.headFirst?.words === true,
-      describedLabels: plan.adapter.describedLabels,
-      tune: isHeadAll && !settings.isTuningAsked ? null : tune,
-      onLinear,
-      signal,
-      onHeartbeat,
-    },
-    context.options.linearStage ? undefined : learnAsBefore,
-  );
+  return yield* learnHeadFirst({
+    ...inputs,
+    frozen: expectDefined(frozen ?? undefined, 'frozen model'),
+    evaluator,
+    countsWords: plan.training.headFirst?.words === true,
+    describedLabels: plan.adapter.describedLabels,
+    tune: isHeadAll && !settings.isTuningAsked ? null : tune,
+    onLinear,
+    signal,
+    onHeartbeat,
+  });
 }

@@ -52,14 +52,10 @@ type Described = {
   readonly recipe: Recipe;
 };
 
-/**
- * Sets the initial head. Returns null if this model and task can use none of the descriptions.
- * @param isEarlier True for a run that release 0.2.0 began.
- */
+/** Sets the initial head. Returns null if this model and task can use none of the descriptions. */
 export async function startFromDescriptions(
   meanings: Descriptions,
   { checkpoint, definition, recipe, initial }: Start,
-  isEarlier = false,
 ): Promise<Described | null> {
   const { task, labels, dpSgd, privacy } = recipe;
   const fitsModel = isEncoder(definition.config) && (privacy ? isLinearProbe(definition) : hasLinearHead(definition));
@@ -70,8 +66,8 @@ export async function startFromDescriptions(
   if (used.length === 0) return null;
   const byIndex = new Map(used.map(([label, description]) => [labels.indexOf(label), description]));
   const isOneOfTwo = !hasLabelSets(task) && labels.length === 2 && used.length === 1;
-  const schedule = dpSgd && isOneOfTwo && !isEarlier ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
-  const kind = !privacy ? 'unprotected' : isEarlier ? 'earlier' : schedule ? 'oneLabel' : 'allLabels';
+  const schedule = dpSgd && isOneOfTwo ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
+  const kind = !privacy ? 'unprotected' : schedule ? 'oneLabel' : 'allLabels';
   await withPlainSession(checkpoint, definition, (session) =>
     describeHead(session, checkpoint.tokenizer(), byIndex, initial, kind, recipe.statements !== undefined),
   );
@@ -79,14 +75,14 @@ export async function startFromDescriptions(
   const describedLabels = labels.filter((_, index) => byIndex.has(index));
   return {
     labels: describedLabels,
-    planned: isEarlier ? {} : { descriptions: Object.fromEntries(used) },
+    planned: { descriptions: Object.fromEntries(used) },
     recipe: { ...recipe, describedLabels, ...(schedule && { dpSgd: schedule }) },
   };
 }
 
 type Chosen = Pick<TrainOptions, 'meanings' | 'data' | 'dataset' | 'task' | 'epsilon' | 'from' | 'model'>;
 
-/** Without differential privacy, the other encoders train on the sample as they did in earlier releases. */
+/** Without differential privacy, only the encoder for notes starts from the sample's descriptions. */
 function sampleDescriptions({ data, dataset, task, epsilon, from, model }: Chosen): Descriptions {
   const isLetters = data === null && dataset === null && task === samples.letters.task;
   return isLetters && (epsilon !== null || model === notesModel) && from === null ? samples.letters.meanings : {};
@@ -102,11 +98,9 @@ export async function startRunFromDescriptions(
   saved: RunPlan | null,
   start: Start,
 ): Promise<Described | null> {
-  const recorded = saved ? descriptionsOf(saved) : undefined;
   if (options.meanings === null)
-    return await startFromDescriptions(saved ? (recorded ?? {}) : sampleDescriptions(options), start);
-  const isEarlier = saved !== null && recorded === undefined;
-  const described = await startFromDescriptions(meaningsOf(options.meanings, start.recipe.labels), start, isEarlier);
+    return await startFromDescriptions(saved ? (descriptionsOf(saved) ?? {}) : sampleDescriptions(options), start);
+  const described = await startFromDescriptions(meaningsOf(options.meanings, start.recipe.labels), start);
   if (described !== null) return described;
   throw failureFor('option-invalid', 'descriptionsUnusable', { limit: maxDenseLabels });
 }

@@ -21,7 +21,7 @@ import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';
 import { isByPerson, accountingParty } from './plan/plan-dp-sgd.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
-import type { PreparedRun } from './prepare-run.ts';
+import type { PreparedRun } from './prepare/prepared-run.ts';
 import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
 import { RunFolder } from './folder/run-folder.ts';
 import { RunEvaluator, type EvaluatedRows, type Split, type Trained } from './evaluation/run-evaluator.ts';
@@ -32,6 +32,7 @@ import {
   fewCasesWarnings,
   longRunWarnings,
   remaskedWarning,
+  retiredRecipeWarnings,
   warningsOf,
   type RunWarning,
 } from './plan/run-warnings.ts';
@@ -177,7 +178,7 @@ export class RunContext {
     const described = { options, lineage: lineageOf(prepared, options, path, run) };
     const key = prepared.registered?.folderKey() ?? (options.data === null ? null : await handles.folderKey?.());
     if (resumed !== null) {
-      const { folder, state, isRemasked } = await RunFolder.resume(resumed, prepared.plan, prepared.inputsSha256, key);
+      const { folder, state, isRemasked } = await RunFolder.resume(resumed, { ...options, ...prepared }, key);
       const context = new RunContext(prepared, described, folder, state, true, handles);
       context.#isRemasked = isRemasked;
       return context;
@@ -218,10 +219,8 @@ export class RunContext {
     };
     if (this.state.eventsBytes > 0) {
       yield event;
-      // The release that began the run could not give this warning. A finished run's events must still end with its result.
-      for (const warning of warningsOf(this.prepared).filter(({ note }) => note?.code === 'earlier-reading'))
-        if (this.state.isFinished) yield { kind: 'warning', ...warning };
-        else yield* this.emit({ kind: 'warning', ...warning });
+      if (this.options.hasRetiredRecipe && !this.state.isFinished)
+        for (const warning of retiredRecipeWarnings(this.prepared)) yield* this.emit({ kind: 'warning', ...warning });
     } else {
       yield* this.emit(event);
       const { prepared } = this;

@@ -6,7 +6,6 @@ import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import type { OpenDatasets } from '../../data/registry/dataset-access.ts';
 import { HiddenStates } from '../../federation/server/hidden-states.ts';
-import { earlierWordsWarning } from '../../ml/model/adapters/word-file.ts';
 import { cutLimits } from '../../ml/training/activations/cut-parts.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import type { Tune, TuningInputs } from '../../ml/training/head-first/head-first.ts';
@@ -138,7 +137,6 @@ async function* learn(
   if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
   const learned = yield* trainCentralised(context, { ...texts, tune, settings });
   yield* context.emit({ kind: 'status', message: whatIsKept(context, learned) });
-  for (const message of earlierWordsWarning(learned.words)) yield* context.emit({ kind: 'status', message });
   return learned;
 }
 

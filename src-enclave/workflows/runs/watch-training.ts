@@ -2,7 +2,6 @@
 
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import { unreportedValidation } from '../../federation/local/local-only.ts';
-import { epochScore } from '../../ml/training/checkpoint-selection.ts';
 import { countLabels } from '../../ml/training/collapse-detection.ts';
 import type { TuningInputs } from '../../ml/training/head-first/head-first.ts';
 import type { SafeguardedTraining, SafeguardState } from '../../ml/training/safeguards.ts';
@@ -15,7 +14,6 @@ export const attemptName = (name: string, { watch: { restarts } }: SafeguardStat
 /** @param hasSeveralEpochs True if steps follow the first epoch, so that a warning about its score can still save time. */
 function reportedValidation(context: RunContext, hasSeveralEpochs: boolean): SafeguardedTraining<RunEvent>['validate'] {
   return async (parameters, epoch) => {
-    await scoreUnrecordedCheckpoint(context, epoch);
     const evaluation = await context.evaluate(parameters, 'validation');
     async function* report(): AsyncGenerator<RunEvent, void, void> {
       const place = { setting: 'train', hospital: null, round: null, split: 'validation' } as const;
@@ -33,30 +31,18 @@ export function watchTraining(
 ): Omit<SafeguardedTraining<RunEvent>, 'options' | 'attempt'> {
   const { state, signal, onHeartbeat } = context;
   const { texts, labels, session, evaluator } = context.prepared;
-  const { plan } = inputs;
-  // Under earlier policies, the safeguards use the run's own split even if some training rows stand in for a validation set.
-  const rows = plan.selectsOnStandIn ? inputs : { ...inputs, ...texts };
   return {
-    plan,
+    plan: inputs.plan,
     state,
-    labelCounts: countLabels(rows.train, labels.length),
+    labelCounts: countLabels(inputs.train, labels.length),
     validate:
       texts.validation.length > 0
         ? reportedValidation(context, hasSeveralEpochs)
-        : unreportedValidation(rows, { session, evaluator, signal, onHeartbeat }),
+        : unreportedValidation(inputs, { session, evaluator, signal, onHeartbeat }),
     earlyStopping: { patience, onStop: (message) => context.emit({ kind: 'status', message }) },
     onRestart: async function* (message) {
       yield* context.emit({ kind: 'warning', code: 'begun-again', message });
       await context.journal();
     },
   };
-}
-
-/** Journals of earlier releases hold the best parameters without their score by the task's metric, so they are validated again. */
-async function scoreUnrecordedCheckpoint(context: RunContext, currentEpoch: number): Promise<void> {
-  const { state } = context;
-  if (state.best === null || state.earlyStopping.kept !== null) return;
-  const { metrics } = await context.evaluate(state.best, 'validation');
-  const epoch = currentEpoch - 1 - state.earlyStopping.evaluationsSinceBest;
-  state.earlyStopping = { ...state.earlyStopping, kept: epochScore(epoch, metrics) };
 }

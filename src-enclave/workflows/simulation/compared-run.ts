@@ -8,7 +8,7 @@ import type { ComparedScores } from '../../common/schemas/results/compared-score
 import { comparedMeasure, comparedScore } from '../../ml/training/evaluation/compared-score.ts';
 import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { EvaluatedRows } from '../runs/evaluation/run-evaluator.ts';
-import type { PreparedRun } from '../runs/prepare-run.ts';
+import type { PreparedRun } from '../runs/prepare/prepared-run.ts';
 import type { RunContext } from '../runs/run-context.ts';
 
 /** Identifies the data, the rows of it that are permitted, their split and the base model. */

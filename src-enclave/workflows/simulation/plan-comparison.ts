@@ -13,7 +13,8 @@ import { hasManyWindows, windowCount } from '../../ml/training/batching/windows.
 import { paceMeter, sequenceProducts } from '../runs/compute/measure-pace.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { expectedWork, shapeOfPlan } from '../runs/plan/expected-work.ts';
-import { prepareRun, type PreparedRun } from '../runs/prepare-run.ts';
+import { prepareRun } from '../runs/prepare-run.ts';
+import type { PreparedRun } from '../runs/prepare/prepared-run.ts';
 import type { DataControls } from '../runs/run-data.ts';
 import { comparisonBasis } from './compared-run.ts';
 

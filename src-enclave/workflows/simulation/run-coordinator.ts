@@ -6,7 +6,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { splitParameters } from '../../ml/engine/parameter-layout.ts';
 import { openCoordinator, type AnyCoordinator } from '../../federation/coordinators/open-coordinator.ts';
-import type { PreparedRun } from '../runs/prepare-run.ts';
+import type { PreparedRun } from '../runs/prepare/prepared-run.ts';
 import type { RunState } from '../runs/folder/run-state.ts';
 import { tensorRates } from '../../ml/training/optimizer/tensor-rates.ts';
 import { coordinatorPlan, linearPlanOf } from '../../federation/server/stepping-plan.ts';

@@ -18,7 +18,7 @@ import { fileChoicesOf, type HospitalJob } from '../../common/schemas/study/hosp
 import { isDemoDefault, type SimulateOptions } from '../../common/options/run-options.ts';
 import { decodeTerms, studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { writeStudy } from '../studies/create-study.ts';
-import type { PreparedRun } from '../runs/prepare-run.ts';
+import type { PreparedRun } from '../runs/prepare/prepared-run.ts';
 import { textsSha256 } from '../../ml/training/batching/encode.ts';
 import { quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { Policy } from '../../security/attestation/context.ts';

@@ -98,7 +98,6 @@ function virtualSteps(context: RunContext, site: Site, host: SiteHost<RunEvent>)
     session: () => session,
     minRows: minRowsPerHospital,
     isCompressed: plan.federation?.isCompressed,
-    minOtherRows: plan.federation?.minOtherRows ?? null,
     sendsLabelCounts: plan.training.restarts !== undefined,
     journal: null,
     report: (step, rows) =>

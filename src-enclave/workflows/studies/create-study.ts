@@ -40,6 +40,7 @@ import { withTaskCounts } from '../../common/schemas/study/count-terms.ts';
 import { expectRoomForText, forQuestion } from '../../ml/model/asked-model.ts';
 import { canChooseDecoding, trainedDecoding } from '../../common/options/decoding.ts';
 import { withModelTargets } from '../../ml/recipe/model-targets.ts';
+import { productVersion } from '../../common/base/assets.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
@@ -75,7 +76,7 @@ export async function resolveStudyRecipe(
   const checkpoint = forQuestion(await openNamedModel(asked.storeRoot, asked.model), asked);
   try {
     expectAskedLayers(asked, checkpoint.config.layers);
-    // Older versions reject this field, so it is only set for models where it makes a difference.
+    // Mean pooling is recorded only for the models where it makes a difference.
     const stated = {
       ...withPooling(checkpoint, withModelTargets(asked, checkpoint.config.hiddenSize)),
       readsMean: asked.readsMean && prefersMeanPooling(checkpoint),
@@ -127,6 +128,7 @@ export async function createStudy(
     const { counts } = given ?? others;
     const settings: StudyTerms = {
       schema: 1,
+      release: productVersion(),
       ...others,
       ...agreed,
       ...given,

@@ -73,7 +73,7 @@ export function optionsOfRun({ plan, options }: EarlierRun, explicit: Flags): St
   return {
     ...optionsOfRecipe(recipe),
     ...modeOptions(recipe, explicit),
-    ...('hospitals' in options && chosenProtections(options)),
+    ...(options.command === 'simulate' && chosenProtections(options)),
     // The default adapter is different under differential privacy, so the run's adapter is then always stated.
     adapter: recipe.privacy ? recipe.adapter : unlessDefault(recipe.adapter, adapterOptions.adapter.default),
     // A default limit depends on the memory of the computer that ran the run.
@@ -240,7 +240,7 @@ export function differencesFrom({ plan, options, recipe }: LikeRun, terms: Study
     model: terms.model.sha256 !== plan.model.sha256,
     start: !isDeepStrictEqual([plan.adapter.from, plan.adapter.describedLabels], [from, describedLabels]),
     wordCounts: countsWords(recipe) !== countsWords(study),
-    patience: 'patience' in options && options.patience > 0,
+    patience: options.command === 'train' && options.patience > 0,
     weights: options.weights !== 'stored',
     redaction: Object.values(plan.data.masking?.actions ?? {}).includes('keep'),
   };

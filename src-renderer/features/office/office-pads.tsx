@@ -145,7 +145,6 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
         >
           <div className="stack loose">
             {asked.some(({ state }) => state !== 'none') && <Note tone="info">{t('office.pads.continues')}</Note>}
-            {study?.terms.waitsForPads === undefined && <Note tone="caution">{t('office.pads.upgrade')}</Note>}
             <NumberField
               label={t('office.pads.size')}
               help={`${sizeHelp} ${t('office.pads.onDisk')}`}

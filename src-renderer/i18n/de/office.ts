@@ -149,8 +149,6 @@ export const office: Texts<typeof english> = {
     another: 'Buch hinzufügen …',
     for: 'Schlüsselbuch für {{hospital}}',
     continues: 'Die Studie läuft mit diesem Buch weiter, und das Krankenhaus muss nicht erneut beitreten.',
-    upgrade:
-      'Eine frühere Version hat diese Studie erstellt. Ihr Server und dieses Krankenhaus müssen aktualisiert werden, um das Buch zu nutzen.',
     size: 'Größe je Richtung (MB)',
     noSize: 'Geben Sie die Größe ein.',
     lasts: '{{size}} MB reichen für {{rows}} Zeilen je Krankenhaus.',

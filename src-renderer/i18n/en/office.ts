@@ -146,7 +146,6 @@ export const office = defineTexts({
     another: 'Add a book…',
     for: 'Pad book for {{hospital}}',
     continues: 'The study continues with this book, and the hospital does not have to join again.',
-    upgrade: 'An earlier release created this study. Its server and this hospital must upgrade to use the book.',
     size: 'Size in each direction (MB)',
     noSize: 'Enter the size.',
     lasts: '{{size}} MB last for {{rows}} rows per hospital.',

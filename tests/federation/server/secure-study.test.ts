@@ -4,12 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Journal } from '../../../src-enclave/common/base/journal.ts';
-import { termsHash } from '../../../src-enclave/security/channel/invitation.ts';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
-import { decodeFrame, encodeFrame } from '../../../src-enclave/common/wire/federation-messages.ts';
 import { memoryJournal } from '../toy-federation.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { openedToyServer, invitationFor, openToyServer, toEnd, toyHospital, toyTerms } from './toy-study.ts';
+import { invitationFor, openToyServer, toEnd, toyHospital, toyTerms } from './toy-study.ts';
 
 const hospitals = ['ash', 'birch', 'cedar'];
 const terms = toyTerms({
@@ -63,25 +61,4 @@ it('resumes secure aggregation after a server restart, and stores no single hosp
   expect(server.facts().counted).toBe(3);
   expect(readdirSync(join(folder, 'contributions'))).toEqual([]);
   expect(readFileSync(join(folder, 'study.sqlite')).length).toBeGreaterThan(0);
-});
-
-it('sends a request that earlier releases do not know before it announces a round', async () => {
-  const server = openedToyServer(temporaryFolder(), { terms });
-  const heard: string[] = [];
-  const listening = toyHospital(() => server, {
-    invitation: invitationFor('ash', { terms }),
-    change: {
-      takePart: async function* (transport) {
-        yield* [];
-        await transport.send(encodeFrame({ kind: 'join', participant: 'ash', planHash: termsHash(terms) }, null));
-        while (heard.at(-1) !== 'announce') {
-          const { message } = decodeFrame(await transport.receive());
-          heard.push(message.kind === 'sum-question' ? message.question.kind : message.kind);
-        }
-        return new Map();
-      },
-    },
-  });
-  await toEnd(listening, new AbortController().signal);
-  expect(heard).toEqual(['agree', 'announce']);
 });

@@ -3,11 +3,9 @@ import { sumBy } from '../../../src-enclave/common/base/sums.ts';
 import { classTarget, labelsOf } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import { linearRows } from '../../../src-enclave/ml/recipe/linear-rows.ts';
 import { stratifiedSample } from '../../../src-enclave/ml/training/batching/stratified-sample.ts';
-import { evenlySpread } from '../../../src-enclave/ml/training/evaluation/evaluation.ts';
 import { weightsByField, widthOf } from '../../../src-enclave/ml/training/fields/extractor.ts';
 import { featuresIn, FieldSums, trainingFields } from '../../../src-enclave/ml/training/fields/field-sums.ts';
 
-const [current, earlier] = [{ revision: 2, usesAllRows: true }, { revision: 2 }] as const;
 const windows = Array.from({ length: 20 }, () => 25);
 /** Every hundredth letter is a case, so an evenly spaced sample can miss them all. */
 const letters = Array.from({ length: 30_000 }, (_, row) => ({
@@ -17,15 +15,12 @@ const letters = Array.from({ length: 30_000 }, (_, row) => ({
   target: classTarget(Number(row % 100 === 0)),
 }));
 
-it('uses all rows, while a study that is under way keeps its sample', () => {
-  expect(linearRows(letters, current, { width: 384 })).toBe(letters);
-  const rowsOf = (texts: ReturnType<typeof linearRows>): string => texts.map(({ ids }) => ids[0]).join();
-  expect(rowsOf(linearRows(letters, earlier, { width: 384 }))).toBe(rowsOf(evenlySpread(letters, 26_041)));
-  expect(linearRows(letters, {}, { width: 384 })).toHaveLength(13_020);
+it('uses all rows', () => {
+  expect(linearRows(letters, {})).toBe(letters);
 });
 
 it('keeps the share of a rare label under a study’s row limit', () => {
-  const sample = linearRows(letters, current, { width: 384, maxRows: 3000 });
+  const sample = linearRows(letters, { maxRows: 3000 });
   expect([sample.length, sumBy(sample, (text) => labelsOf(text)[0] ?? 0)]).toEqual([3000, 30]);
 });
 
@@ -42,7 +37,7 @@ it('keeps every form with a rare value, without changing the mean gradient', () 
     ...text,
     filled: { text: 'Fever was measured.', values: [row % 100 === 0] },
   }));
-  const sample = linearRows(all, current, { width: 0, form, maxRows: 300 });
+  const sample = linearRows(all, { form, maxRows: 300 });
   expect([sample.length, sample.filter(({ filled }) => filled?.values[0]).length]).toEqual([300, 30]);
   const terms = Float32Array.from(featuresIn(form, { text: 'Fever was measured.', values: [] }, [])).sort();
   const meanGradient = (texts: typeof sample): readonly number[] => {

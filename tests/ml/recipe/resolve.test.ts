@@ -9,17 +9,9 @@ import { resolveRecipe } from '../../../src-enclave/ml/recipe/resolve.ts';
 import { warmupOf, steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
 import { plannedTraining, recipeOfTerms, termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
-import type { RecordedPolicy } from '../../../src-enclave/common/options/tuning-policy.ts';
 import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
 import { passesOf } from '../../../src-enclave/ml/recipe/recipe.ts';
 import { scheduledNumbers } from '../../../src-enclave/ml/recipe/split.ts';
-import {
-  beginShares,
-  nextTurn,
-  withPart,
-  withRows,
-  type Share,
-} from '../../../src-enclave/federation/coordinators/batch-schedule.ts';
 import { withModelTargets } from '../../../src-enclave/ml/recipe/model-targets.ts';
 
 const headSteps = { steps: 60, rate: 1 / 32, penalty: 1, tensors: ['classifier.weight'] };
@@ -99,15 +91,13 @@ describe('the epochs over many short texts', () => {
     expect(epochs.map((each) => each * (federation ? 3 : 1))).toEqual([3, 2, 1, 1]);
   });
 
-  it('fall once a server has counted the rows, except in a study of release 0.3.0', () => {
+  it('fall once a server has counted the rows', () => {
     const { recipe } = resolve(null, { together: 'steps' });
-    const epochsUnder = (policy: RecordedPolicy) =>
-      sizes.map((rows) => {
-        const plan = planTuning({ ...policy, mode: 'synchronous' }, { counts: { rows, windows: rows } });
-        return steppingOf(recipe, () => 1)?.lengthFor(rows, { ...plan, rounds: 2 }).passes;
-      });
-    expect(epochsUnder(recipe)).toEqual([3, 2, 1, 1]);
-    expect(epochsUnder({ revision: 2 })).toEqual([3, 3, 3, 3]);
+    const epochs = sizes.map((rows) => {
+      const plan = planTuning({ mode: 'synchronous' }, { counts: { rows, windows: rows } });
+      return steppingOf(recipe, () => 1)?.lengthFor(rows, { ...plan, rounds: 2 }).passes;
+    });
+    expect(epochs).toEqual([3, 2, 1, 1]);
   });
 
   it('stay if the user set them, or if there is no linear stage', () => {
@@ -206,19 +196,7 @@ describe('entity recognition', () => {
 
   it.each([
     [{ labels: ['a'] }, { batch: 8, passes: 8, steps: 134, rateShare: 1 }],
-    [
-      { tuningPolicy: 4 as const, labels: ['a'] },
-      { batch: 40, passes: 8, steps: 27 },
-    ],
-    [
-      { tuningPolicy: 4 as const, labels: ['a', 'b'] },
-      { batch: 16, passes: 8, steps: 67 },
-    ],
     [{ adapter: 'prefix' as const }, { batch: 8, passes: 16, steps: 267, rateShare: 1 }],
-    [
-      { tuningPolicy: 3 as const, batch: 4, epochs: 1 },
-      { batch: 4, passes: 4, steps: 134, rateShare: 1 },
-    ],
   ])('with %j takes synchronous steps of %j', (changed, length) => {
     const { recipe } = resolve(null, inSteps, flags);
     expect(steppingOf({ ...recipe, ...changed }, () => 1)?.lengthFor(400)).toMatchObject(length);
@@ -283,24 +261,6 @@ describe('entity recognition', () => {
       expect(lengthOf(20_000, changed, chosen)).toMatchObject({ batch: 16, rateShare: 1 });
     });
   });
-
-  it.each([
-    [100, 100, 100, 100],
-    [320, 40, 40],
-    [170, 120, 80, 30],
-  ])('reads the planned rows of hospitals with %d, %d, … rows in turns', (...sizes) => {
-    const pace = { batch: 40, leastRows: 4, takesTurns: true };
-    const joined = sizes.reduce<Share[]>((all, rows, at) => withRows(all, { participant: `${at}`, rows }, pace), []);
-    let shares = beginShares(joined, pace);
-    for (let step = 0; step < 80; step++) {
-      const turn = nextTurn(shares, new Set(joined.map(({ participant }) => participant)), pace.batch);
-      shares = turn.shares.map((share) =>
-        turn.asked.includes(share.participant) ? withPart(share, { examples: share.batch, loss: 0 }) : share,
-      );
-    }
-    expect(shares.map(({ examples, rows }) => Math.round(examples / rows))).toEqual(sizes.map(() => 8));
-    expect(sumOf(shares.map(({ parts }) => parts))).toBeLessThan(2.1 * 80);
-  });
 });
 
 describe('a generative model', () => {
@@ -324,13 +284,9 @@ describe('a generative model', () => {
     expect(recipes.map(warmupOf)).toEqual(modes.map(() => 0.06));
   });
 
-  it.each([
-    [3, 6],
-    [4, 6],
-    [5, 3],
-  ] as const)('in a synchronous study of policy %i reads 80 rows %i times', (tuningPolicy, passes) => {
+  it('in a synchronous study reads 80 rows three times', () => {
     const { recipe } = resolve(null, inSteps, flags);
-    expect(steppingOf({ ...recipe, tuningPolicy }, () => 1)?.lengthFor(80)).toMatchObject({ passes });
+    expect(steppingOf(recipe, () => 1)?.lengthFor(80)).toMatchObject({ passes: 3 });
   });
 
   it.each([

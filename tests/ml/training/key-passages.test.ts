@@ -4,7 +4,6 @@ import { classTarget } from '../../../src-enclave/ml/model/objectives/objective.
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { windowsOf } from '../../../src-enclave/ml/training/batching/windows.ts';
 import { keyPassages } from '../../../src-enclave/ml/training/head-first/key-passages.ts';
-import { steppingPlan } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 
 /** Each window is one token, and its logit for the second class is that token minus 10. */
@@ -45,37 +44,14 @@ it('leaves a short text as it is', async () => {
 });
 
 it.each([
-  ['sentences', 1, false, 2, {}],
-  ['notes', 4, false, 2, { maxEpochs: 5, readsKeyPassages: true }],
-  ['letters', 30, false, 2, { maxEpochs: 2, readsKeyPassages: true }],
-  ['letters that the linear stage cannot classify', 30, true, 2, { maxEpochs: 6 }],
-  ['letters in a run of release 0.2.0', 30, false, undefined, {}],
-] as const)('plans the fine-tuning of %s', (_, windows, isUnsolved, revision, plan) => {
+  ['sentences', 1, false, {}],
+  ['notes', 4, false, { maxEpochs: 5, readsKeyPassages: true }],
+  ['letters', 30, false, { maxEpochs: 2, readsKeyPassages: true }],
+  ['letters that the linear stage cannot classify', 30, true, { maxEpochs: 6 }],
+] as const)('plans the fine-tuning of %s', (_, windows, isUnsolved, plan) => {
   const counts = { rows: 300, windows: 300 * windows, validationRows: 0, labels: [200, 100] };
   const facts = { counts, isUnsolved, hasLearned: true, isTuned: false, positive: 1, scales: [1], loss: 0.3 };
-  const settings = { mode: 'train', revision } as const;
+  const settings = { mode: 'train' } as const;
   expect(planTuning(settings, facts)).toMatchObject({ maxEpochs: undefined, readsKeyPassages: false, ...plan });
   expect(planTuning(settings, { ...facts, hasRandomHead: true }).readsKeyPassages).toBe(false);
 });
-
-it.each([
-  [false, { batch: 8, passes: 2, steps: 50 }],
-  [true, { batch: 16, passes: 3, steps: 38 }],
-])(
-  'gives letters in a study of release 0.3.0 a third epoch with the larger batches of secure aggregation (%s)',
-  (usesSecureAggregation, length) => {
-    const plan = steppingPlan({
-      task: 'classification',
-      rounds: 3,
-      passes: 3,
-      batch: 16,
-      open: ['batch', 'epochs'],
-      usesSecureAggregation,
-    });
-    const tuning = planTuning(
-      { ...plan, mode: 'synchronous', revision: 2 },
-      { counts: { rows: 400, windows: 12_000 } },
-    );
-    expect(plan.lengthFor(400, { ...tuning, rounds: 2 })).toMatchObject(length);
-  },
-);

@@ -283,29 +283,15 @@ describe('a fine-tuned adapter', () => {
   }
 
   it('is kept whole or not at all', async () => {
-    const shape = { ...shapes.binary, tuningPolicy: 3 } as const;
-    const gainAfter = async (gain: number) => (await chosen(gain, 60, 0.3, shape)).model.adapter.get('gain')?.values[0];
+    const gainAfter = async (gain: number) => (await chosen(gain, 60, 0.3)).model.adapter.get('gain')?.values[0];
     expect([await gainAfter(0.01), await gainAfter(3)]).toEqual([0, 3]);
   });
 
-  it('of release 0.3.0 is averaged with the linear stage unless it is clearly better', async () => {
-    const gainAfter = async (gain: number) => (await chosen(gain, 60, 0.3)).model.adapter.get('gain')?.values[0];
-    expect([await gainAfter(0.125), await gainAfter(3)]).toEqual([0.0625, 3]);
+  it('is calibrated on the validation set, and keeps the threshold of the linear stage if that set has few positives', async () => {
+    const { stage, model, facts } = await chosen(2, 55, 0.3);
+    expect([facts.isTuned, model.decision?.rows]).toEqual([true, 55]);
+    expect(model.decision?.finding?.threshold).toBe(stage.model.decision?.finding?.threshold);
   });
-
-  it('wins a tie only if the validation set can calibrate it', async () => {
-    expect((await chosen(0, 60, 0.5)).facts.isTuned).toBe(true);
-    expect((await chosen(0, 20, 0.5)).facts.isTuned).toBe(false);
-  });
-
-  it.each([2, undefined] as const)(
-    'has its own threshold, except in a run of release 0.2.0 (revision %s)',
-    async (revision) => {
-      const { stage, model, facts } = await chosen(2, 55, 0.3, { ...shapes.binary, revision });
-      expect([facts.isTuned, model.decision?.rows]).toEqual([true, 55]);
-      expect(model.decision?.finding?.threshold === stage.model.decision?.finding?.threshold).toBe(!revision);
-    },
-  );
 
   it('is tried although the word head solves the task, and replaces it if it solves the task alone', async () => {
     const { stage, isTried, model } = await chosen(12, 60, 1);

@@ -46,10 +46,6 @@ describe('a description', () => {
   it('is dropped if cross-validation shows that it misleads', async () => {
     expect(await fittedWeights(-1, ['yes'])).toEqual(await fittedWeights(-1, []));
   });
-
-  it('does not change a run that release 0.3.0 began', async () => {
-    expect(await fittedWeights(1, ['yes'], 2)).toEqual(await fittedWeights(1, [], 2));
-  });
 });
 
 describe('the overlap of a pair', () => {

@@ -56,7 +56,7 @@ it('a hospital applies the stricter of the terms’ ε and its own, over all rou
 it.each([
   [4, 5, 0],
   [5, 5, 1],
-  [4, 4, 1],
+  [4, 3, 1],
 ] as const)('%i rows in batches of 4 under policy %i get %i warm-up steps', async (rows, tuningPolicy, warmupSteps) => {
   const { definition } = tinySession('bert', meanHead(), { kind: 'head' });
   const terms = sampleTerms({ recipe: { ...sampleTerms().recipe, epochs: 1, batch: 4, tuningPolicy } });

@@ -5,7 +5,7 @@ import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/ho
 import { classOf, classTarget } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import { logitEvaluatorOf } from '../../../src-enclave/ml/tasks/heads.ts';
 import type { TuningInputs } from '../../../src-enclave/ml/training/head-first/head-first.ts';
-import { planTuning, type TuningSettings } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
+import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 import { evaluateModel } from '../../../src-enclave/ml/training/evaluation/evaluation.ts';
 import { openJournal } from '../../../src-enclave/common/base/journal.ts';
 import { journalledTuning } from '../../../src-enclave/programs/hospital/local-only-training.ts';
@@ -20,10 +20,10 @@ function openTraining(learningRate: number, epochs: number, validation: TuningIn
   const model = { session: () => session, evaluator, inputsSha256: '0'.repeat(64) };
   const numbers = () => ({ batch: 4, epochs, learningRate, headLearningRate: learningRate });
   /** The process ends after each of the given numbers of events, and then resumes. */
-  const run = async (tuningPolicy: TuningSettings['tuningPolicy'], stops: readonly number[] = []) => {
+  const run = async (stops: readonly number[] = []) => {
     const journal = await openJournal(temporaryFolder(), 'training');
     const tune = journalledTuning({ seed: 1, stream: 0, numbers }, model, journal, new AbortController().signal);
-    const plan = planTuning({ mode: 'local-only', revision: 2, tuningPolicy, restarts: 1 }, null);
+    const plan = planTuning({ mode: 'local-only', restarts: 1 }, null);
     const inputs = { plan, train, validation, start: someParameters(session.definition) };
     const events: HospitalEvent[] = [];
     for (const stop of stops) for await (const event of tune(inputs)) if (events.push(event) === stop) break;
@@ -37,19 +37,18 @@ function openTraining(learningRate: number, epochs: number, validation: TuningIn
 
 it('restarts after a collapse', async () => {
   const { run } = openTraining(30, 34, []);
-  const { events, parameters } = await run(3);
+  const { events, parameters } = await run();
   expect(events.slice(99, 102)).toMatchObject([{ step: 100 }, { code: 'local-only-restarted' }, { step: 1 }]);
-  expect((await run(3, [70, 102, 130])).parameters).toEqual(parameters);
+  expect((await run([70, 102, 130])).parameters).toEqual(parameters);
 });
 
-it('keeps a clearly better earlier epoch, except in a study of release 0.3.0', async () => {
+it('keeps a clearly better earlier epoch', async () => {
   // The validation rows contradict the training rows, so training makes the model worse.
   const contradicting = train.map((text) => ({ ...text, target: classTarget((classOf(text) + 1) % 3) }));
   const { session, run } = openTraining(0.03, 12, contradicting);
   const accuracyOf = async (parameters: readonly number[]) =>
     (await evaluateModel(session, contradicting, evaluator, Float32Array.from(parameters), 12)).metrics.accuracy;
-  const { parameters } = await run(3);
+  const { parameters } = await run();
   expect(await accuracyOf(parameters)).toBeGreaterThanOrEqual(0.25);
-  expect(await accuracyOf((await run(undefined)).parameters)).toBe(0);
-  expect((await run(3, [30])).parameters).toEqual(parameters);
+  expect((await run([30])).parameters).toEqual(parameters);
 });

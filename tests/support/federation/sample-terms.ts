@@ -5,6 +5,7 @@ import { termsSchema, type StudyTerms } from '../../../src-enclave/common/schema
 export function sampleTerms(change: Partial<StudyTerms> = {}): StudyTerms {
   return termsSchema.parse({
     schema: 1,
+    release: '0.6.0',
     id: 'sample',
     title: 'Sample',
     office: 'Office',

@@ -25,7 +25,8 @@ import {
   type SimulateOptions,
 } from '../../../src-enclave/common/options/run-options.ts';
 import { trainerOptions } from '../../../src-enclave/ml/recipe/schedule.ts';
-import { prepareRun, type PreparedRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
+import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
+import type { PreparedRun } from '../../../src-enclave/workflows/runs/prepare/prepared-run.ts';
 import { runCoordinator } from '../../../src-enclave/workflows/simulation/run-coordinator.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { evaluateModel } from '../../../src-enclave/ml/training/evaluation/evaluation.ts';

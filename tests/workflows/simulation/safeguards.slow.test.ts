@@ -1,6 +1,6 @@
 // A simulation's split model and its baselines recover from a collapse as `train` does.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -74,12 +74,6 @@ function simulation(out: string) {
 }
 const resumed = (resume: string) => simulate(parseSimulateOptions({ resume }, machine), signal);
 
-/** Turns a run that has just begun into one of release 0.3.0. */
-function removePolicy(folder: string): void {
-  const file = join(folder, 'plan.json');
-  writeFileSync(file, readFileSync(file, 'utf8').replace('"tuningPolicy": 3,', ''));
-}
-
 it('restarts the split model and the baseline, and resumes both with the same result', async () => {
   const whole = await eventsOf(simulation(join(root, 'whole')));
   const ofSplit = 'Fine-tuning has collapsed or diverged';
@@ -98,26 +92,10 @@ it('restarts the split model and the baseline, and resumes both with the same re
   expect(adapterDigest(stopped)).toBe(adapterDigest(join(root, 'whole')));
 });
 
-it('does not restart them in a run of release 0.3.0', async () => {
-  const out = join(root, 'earlier');
-  await eventsOf(simulation(out), 1);
-  removePolicy(out);
-  expect(restartsIn(await eventsOf(resumed(out)))).toEqual([]);
+it('does not take the summed loss of many labels for a collapse', async () => {
+  const options = parseTrainOptions(
+    { ...flags, task: 'multi-label', label: 'codes', out: join(root, 'codes') },
+    machine,
+  );
+  expect(restartsIn(await eventsOf(train(options, signal), 105))).toEqual([]);
 });
-
-it.each([
-  [false, []],
-  [true, ['After 100 steps']],
-])(
-  'treats the summed loss of many labels as a collapse only in a run of release 0.3.0 (%s)',
-  async (isEarlier, restarts) => {
-    const out = join(root, `codes-${isEarlier}`);
-    await eventsOf(
-      train(parseTrainOptions({ ...flags, task: 'multi-label', label: 'codes', out }, machine), signal),
-      1,
-    );
-    if (isEarlier) removePolicy(out);
-    const events = await eventsOf(train(parseTrainOptions({ resume: out }, machine), signal), 105);
-    expect(restartsIn(events)).toEqual(restarts);
-  },
-);

@@ -5,6 +5,8 @@ export const endings = {
   office: 'Die Studienleitung hat die Studie vorzeitig beendet',
   departure: 'Die Studie endete vorzeitig, weil nach dem Austritt von {{names, list}} zu wenige Krankenhäuser blieben',
   cancelled: 'Die Studienleitung hat die Studie abgesagt. Es gibt kein Modell',
+  retired:
+    'Die Studie wurde vor Cloister 0.5.0 erstellt und endete mit der Aktualisierung ihres Servers. Um weiter zu trainieren, erstellt die Studienleitung eine neue Studie',
   unknown: 'Die Studie endete vorzeitig. Der Grund wurde nicht aufgezeichnet',
   result: {
     round: 'Ihr Ergebnis ist das Modell aus Runde {{round}} von {{planned}}',

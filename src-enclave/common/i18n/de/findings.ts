@@ -170,6 +170,10 @@ export const remarks = {
     'Das Zeitbudget bleibt unberücksichtigt, weil das Rauschen der Differential Privacy auf die volle Zahl der Schritte abgestimmt ist.',
   'masked-anew':
     'Die De-Identifizierung wurde seit dem Start dieses Laufs aktualisiert und schwärzt manche Wörter nun anders. Der Lauf wird mit denselben Zeilen und derselben Art der Schwärzung fortgesetzt, aber seine Ergebnisse können leicht abweichen.',
+  'recipe-retired':
+    'Dieser Lauf begann vor Cloister 0.5.0. Er wird ab seinem Checkpoint mit dem heutigen Trainingscode fortgesetzt. Seine Zahlen können daher von denen eines ununterbrochenen Laufs abweichen.',
+  'recipe-retired-private':
+    '$t(remarks.recipe-retired) Die restlichen Schritte verbrauchen weiteres Privacy-Budget, bis zum geplanten ε.',
   'linear-sample':
     'Der lineare Extraktor verwendet eine Stichprobe der Texte, weil nicht mehr in den Arbeitsspeicher passen.',
   'linear-stage-abandoned':

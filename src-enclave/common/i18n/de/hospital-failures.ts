@@ -98,6 +98,8 @@ export const hospitalFailures = {
   connectionClosed: 'Die Verbindung zum Server wurde geschlossen.',
   serverPolicyDiffers:
     'Der Server meldet, dass seine Attestierungsrichtlinie von der in dieser Einladung abweicht. Bitten Sie die Studienleitung um eine neue Einladung.',
+  studyRetired:
+    'Diese Studie wurde vor Cloister 0.5.0 erstellt und kann nicht fortgesetzt werden. Das letzte Modell, das dieses Krankenhaus erhalten hat, bleibt nutzbar. Bitten Sie die Studienleitung um eine neue Studie, die mit ihrem Ergebnis beginnt.',
   serverProtocolDiffers:
     'Der Server meldet, dass er eine andere Protokollversion verwendet. Verwenden Sie auf diesem Computer und auf dem Server dieselbe Version von Cloister.',
   serverFindsExpired:

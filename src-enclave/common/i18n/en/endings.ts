@@ -5,6 +5,8 @@ export const endings = {
   office: 'The study office ended the study early',
   departure: 'The study ended early, because {{names, list}} left and too few hospitals remained',
   cancelled: 'The study office has cancelled the study. There is no model',
+  retired:
+    'The study was created before Cloister 0.5.0, and ended when its server was updated. To train further, the study office creates a new study',
   unknown: 'The study ended early. The reason was not recorded',
   result: {
     round: 'Its result is the model of round {{round}} of {{planned}}',

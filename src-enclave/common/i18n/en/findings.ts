@@ -160,6 +160,10 @@ export const remarks = {
     'The time budget is ignored, because the noise for differential privacy is calibrated to the full number of steps.',
   'masked-anew':
     'De-identification has been updated since this run started, and now redacts some words differently. The run resumes with the same rows and redaction style, but its results may differ slightly.',
+  'recipe-retired':
+    'This run began before Cloister 0.5.0. It continues from its checkpoint with today’s training code, so its numbers may differ from those of an uninterrupted run.',
+  'recipe-retired-private':
+    '$t(remarks.recipe-retired) Its remaining steps spend further privacy budget, up to the planned ε.',
   'linear-sample': 'The linear extractor uses a sample of the texts, because more would not fit into memory.',
   'linear-stage-abandoned':
     'The linear stage was abandoned, because a hospital dropped out, declined, changed its data or sent invalid numbers. Training continues without word features, and the model may be less accurate.',

@@ -122,6 +122,10 @@ export const hospitalFailures = {
   connectionClosed: 'The connection to the server was closed.',
   serverPolicyDiffers:
     'The server reports that its attestation policy differs from the policy in this invitation. Ask the study office for a new invitation.',
+  studyRetired:
+    'This study was created before Cloister 0.5.0, and cannot continue. The last model that this hospital received can still be used. Ask the study office for a new study that starts from its result.',
+  studyRetired_terminal:
+    'This study was created before Cloister 0.5.0, and cannot continue. The last model that this hospital received still works with cloister predict. The study office can train it further in a new study, with cloister study --from.',
   serverProtocolDiffers:
     'The server reports that it uses a different protocol version. Use the same version of Cloister on this computer and the server.',
   serverFindsExpired:

@@ -114,6 +114,8 @@ export type HeadSteps = z.infer<typeof headStepsSchema>;
 /** Everything that determines a run's results, as approved before it starts. It is written to plan.json. */
 export const planSchema = z.object({
   schema: z.literal(1),
+  /** The version of Cloister that began the run, if it was recorded. */
+  release: z.string().optional(),
   command: z.enum(['simulate', 'train']),
   seed: z.int().nonnegative(),
   model: z.object({
@@ -134,7 +136,7 @@ export const planSchema = z.object({
     test: z.int(),
     truncated: z.int(),
     ...readingFields,
-    /** How identifiers were redacted. Absent if they were not, and in runs from versions that did not record it. */
+    /** How identifiers were redacted. Absent if they were not, or if that was not recorded. */
     masking: maskingSchema.optional(),
     /**
      * True if a hash of the seed and the person assigns each person to the training, validation or test set and to a hospital. DP-SGD needs
@@ -176,10 +178,10 @@ export const planSchema = z.object({
     maxGradientNorm: z.number(),
     /**
      * How often `train` or synchronous training may restart with lower learning rates when it learns nothing. With this field, `train` also
-     * keeps the best checkpoint. Absent in runs from older versions, which do neither.
+     * keeps the best checkpoint.
      */
     restarts: z.int().nonnegative().optional(),
-    /** The rules of fine-tuning. Absent in runs of release 0.3.0 and earlier. */
+    /** The rules of fine-tuning. */
     tuningPolicy: tuningPolicySchema,
     /** True if the validation set chooses the kept round, for a task without a linear stage. */
     keepsBestRound: z.literal(true).optional(),
@@ -204,7 +206,7 @@ export const planSchema = z.object({
   }),
   /** The integer arithmetic for frozen matrices. Absent if everything is computed in float32. */
   arithmetic: integersSchema.optional(),
-  /** The arithmetic of an int8 run for everything except gradients. Absent if the run uses int8 throughout, as all did up to 0.3.0. */
+  /** The arithmetic of an int8 run for everything except gradients. Absent if the run uses int8 throughout. */
   inferenceArithmetic: preciseArithmeticSchema.optional(),
   /** The shielding mode. Absent if no accelerator was used. */
   shielding: maskModeSchema.optional(),

@@ -10,9 +10,11 @@ const names = z.array(z.string().max(128));
 export const earlyEndSchema = z.object({
   /** The study office ended training, or too few hospitals remained. A study is `cancelled` if it was ended before it had a model. */
   cause: z.enum(['office', 'departure', 'cancelled']),
+  /** True if the server ended the study by itself, because its terms are retired (migrations/terms.ts). */
+  isRetired: z.literal(true).optional(),
   /** The hospitals that had left by then. */
   left: names,
-  /** The unfinished round, and the number of synchronous steps that it had completed. Earlier releases did not record it. */
+  /** The unfinished round, and the number of synchronous steps that it had completed. */
   stoppedIn: z.object({ round: count, steps: count }).optional(),
   /** Present if no round was complete. The result is then the model of the linear stage, or that of the steps so far. */
   keeps: z.enum(['linear', 'steps']).optional(),
@@ -30,7 +32,7 @@ export type OpenUse = z.infer<typeof openUseSchema>;
 
 export const standingSchema = z.object({
   isPaused: z.boolean(),
-  /** The number of training hospitals that have not left. Absent if the server is of an earlier release. */
+  /** The number of training hospitals that have not left. */
   remaining: count.optional(),
   /** The hospitals that have left. A note to a hospital names only the first few. */
   left: names,
@@ -41,19 +43,20 @@ export const standingSchema = z.object({
 export type Standing = z.infer<typeof standingSchema>;
 
 export type Ending = Omit<EarlyEnd, 'cause'> & {
-  /** The cause of an early end is `unknown` if an earlier release did not record it. */
+  /** The cause of an early end is `unknown` if it was not recorded. */
   readonly cause: EarlyEnd['cause'] | 'completed' | 'unknown';
   /** The round whose model is the result, or 0 if there is none. */
   readonly round: number;
   readonly planned: number;
 };
 
-export const causeSentence = ({ cause, left }: Pick<Ending, 'cause' | 'left'>): Sentence =>
-  sentence(`endings.${cause}`, { names: left, count: left.length });
+export const causeSentence = ({ cause, left, isRetired }: Pick<Ending, 'cause' | 'left' | 'isRetired'>): Sentence =>
+  sentence(`endings.${isRetired ? 'retired' : cause}`, { names: left, count: left.length });
 
 /** Says why a study ended early, and what its result is. The last sentence has no full stop. */
-export function endingSentence({ cause, left, round, planned, stoppedIn, keeps }: Ending): Sentence {
-  const why = causeSentence({ cause, left });
+export function endingSentence(ending: Ending): Sentence {
+  const { cause, left, round, planned, stoppedIn, keeps } = ending;
+  const why = causeSentence(ending);
   const departures = cause !== 'departure' && cause !== 'completed' && left.length > 0 && leftSentence(left);
   if (cause === 'cancelled' || cause === 'completed') return sentences(why, departures);
   const steps = stoppedIn?.steps ?? 0;

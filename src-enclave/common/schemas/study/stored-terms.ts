@@ -32,7 +32,7 @@ const recipeSchema = z.strictObject({
   ...recipeFields,
   /** The earlier adapter that the study starts from: its name and the beginning of its hash. */
   from: line.optional(),
-  /** The rules of fine-tuning. Release 0.3.0 omits this field and refuses terms that have it. */
+  /** The rules of fine-tuning. */
   tuningPolicy: tuningPolicySchema,
   /** True if the validation sets choose the kept round, for a task without a linear stage (ml/training/federated/choose-round.ts). */
   keepsBestRound: z.literal(true).optional(),
@@ -44,7 +44,7 @@ const recipeSchema = z.strictObject({
   pooling: sentencePoolingSchema.optional(),
   /** True if a hospital with few rows uses a batch size below `batch`. */
   hasSmallerBatches: z.literal(true).optional(),
-  /** True if synchronous steps are quantised, and the linear stage's sums are packed. Release 0.4.0 refuses terms that have this field. */
+  /** True if synchronous steps are quantised, and the linear stage's sums are packed. */
   isCompressed: z.literal(true).optional(),
   /** The SPF settings, if some rows of the base model's weights are trained directly. */
   sparse: sparseSchema.optional(),
@@ -112,6 +112,8 @@ export const expectedSizeSchema = z.strictObject({
 
 export const termFieldsSchema = z.strictObject({
   schema: z.literal(1),
+  /** The version of Cloister that created the study, if it was recorded. */
+  release: line.optional(),
   id: nameInStudySchema,
   title: line,
   office: line,
@@ -140,7 +142,7 @@ export const termFieldsSchema = z.strictObject({
   modelForOffice: z.literal(true).optional(),
   /** How many texts a hospital may send each day to a model that the server keeps. If absent, responses are unlimited and exact. */
   queriesPerDay: z.int().positive().max(maxQueriesPerDay).optional(),
-  /** Whether every copy of the model redacts new texts (./model-inputs.ts). Release 0.5.0 omits this field and refuses terms that have it. */
+  /** Whether every copy of the model redacts new texts (./model-inputs.ts). */
   redactsInputs: z.boolean().optional(),
   /** True if hospitals start with shielded training. It changes no message, so the server cannot enforce it. */
   shielded: z.literal(true).optional(),
@@ -172,7 +174,7 @@ export const termFieldsSchema = z.strictObject({
   channel: z.enum(['keystream', 'pad']),
   /**
    * True if a hospital without enough pads waits for another book. If absent, it declines the linear stage, and stops when its book is used
-   * up. Release 0.4.0 refuses terms that have this field.
+   * up.
    */
   waitsForPads: z.literal(true).optional(),
   /**

@@ -37,9 +37,10 @@ import { nameInList } from './name-lists.ts';
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../../i18n/form-messages.ts';
-import { lengthDefaults, mergedStepsOf, policyOf } from '../../options/tuning-policy.ts';
+import { lengthDefaults } from '../../options/tuning-policy.ts';
 import { positiveByName } from './positive-label.ts';
 import { scheduleOfSplit } from '../results/run-events.ts';
+import { averagedModels } from '../../../migrations/recipe.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -242,10 +243,7 @@ function training(terms: DecodedTerms): Rows {
       ['caution', sentence('forms.terms.abandoned')],
     ];
   const { dpSgd, epochs } = recipe;
-  const merged = steps && terms.fitted.includes('batch') ? mergedStepsOf(recipe, terms.isSecure) : undefined;
-  const batch = recipe.hasSmallerBatches
-    ? sentence('terms.upTo', { batch: recipe.batch * (merged?.maxBatches ?? 1) })
-    : recipe.batch;
+  const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
   const drawn = dpSgd
     ? sentence('terms.dpSchedule', { sampleRate: dpSgd.sampleRate, steps: dpSgd.steps })
     : scheduleOfSplit(terms.split)
@@ -286,10 +284,8 @@ function training(terms: DecodedTerms): Rows {
   ];
 }
 
-const thenTuned = ({ revision }: Revised, { tuningPolicy }: StudyTerms['recipe']): Sentence =>
-  sentence(
-    policyOf({ revision, tuningPolicy }).averagesModels ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps',
-  );
+const thenTuned = (linear: Revised, recipe: StudyTerms['recipe']): Sentence =>
+  sentence(averagedModels(recipe, linear) ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps');
 
 const thresholdRule = ({ targetSensitivity: target, labels }: StudyTerms['recipe']): Sentence | false =>
   target !== undefined && sentence('terms.linear.target', { target, label: labels[positiveByName(labels)] });

@@ -104,8 +104,6 @@ export type TaskSpec = {
     readonly prefixRate?: number;
     /** The virtual tokens of P-tuning v2, if the task has its own number. Runs and studies record it. */
     readonly prefixTokens?: number;
-    /** If set, synchronous training saves traffic by merging up to `maxBatches` batches into a step, as long as enough steps remain. */
-    readonly mergedSteps?: { readonly maxBatches: number; readonly minStepsPerLabel: number } | undefined;
     /** If set, LoRA's steps under secure aggregation grow up to `maxRows` rows, so that a large dataset needs only `ampleSteps` of them. */
     readonly secureSteps?: { readonly maxRows: number; readonly ampleSteps: number } | undefined;
   };

@@ -37,10 +37,6 @@ export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier 
 /** A Markdown warning about a word head of release 0.2.0, whose minimum number of people did not apply to each label. */
 export const rareLabelStatement = `**\`${wordFileName}\` was made with the recipe of release 0.2.0. If a label belongs to few patients, its weights can list the words of their letters.** Train the model again before you share it.`;
 
-/** Returns a warning in plain text if the word head has pairs of words, and nothing otherwise. */
-export const earlierWordsWarning = (words: WordHead | null): readonly string[] =>
-  words?.chars === null ? [wordPairsStatement.replaceAll(/[*`]/g, '')] : [];
-
 /** Returns the number of columns of a task's word head. */
 export const wordColumns = ({
   labels,

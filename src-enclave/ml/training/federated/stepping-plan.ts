@@ -5,7 +5,7 @@ import type { AdapterKind, Task, TrainingNumber } from '../../../common/schemas/
 import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
 import type { TuningPlan } from '../linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../scale-to-dataset.ts';
-import { policyOf, mergedStepsOf, taskDefaults, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
+import { policyOf, tuningConstants, taskDefaults, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
 import { roundUp } from '../../../common/base/round-up.ts';
 
 /** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/explanations/security.md). */
@@ -15,7 +15,6 @@ export const minBatch = 2 * minRowsPerHospital;
 
 type ToTrain = RecordedPolicy & {
   readonly adapter?: AdapterKind;
-  readonly labels?: readonly string[];
   readonly task: Task;
   /** The number of rounds that the steps are divided into. The shared adapter is published after each. */
   readonly rounds: number;
@@ -49,7 +48,6 @@ type StepLength = {
 export function steppingPlan({
   task,
   adapter,
-  labels = [],
   tuningPolicy,
   rounds,
   passes,
@@ -57,23 +55,17 @@ export function steppingPlan({
   open,
   usesSecureAggregation = false,
   noisySteps,
-  warmup = policyOf({ tuningPolicy }).warmup,
+  warmup = tuningConstants.warmupFraction,
 }: ToTrain) {
   const minBatchRows = usesSecureAggregation ? minRowsInSum : minBatch;
-  const merging = mergedStepsOf({ task, adapter, tuningPolicy }, usesSecureAggregation);
   const growth =
     usesSecureAggregation && adapter === 'lora' ? taskDefaults({ task, tuningPolicy }).secureSteps : undefined;
   const rowsInStep = (rows: number, epochs: number, batch: number): number => {
-    if (!open.includes('batch')) return batch;
+    if (!open.includes('batch') || growth === undefined) return batch;
     // Every hospital sends a whole gradient in each secure step, however few rows it contributes.
-    if (growth) return Math.max(batch, Math.min(growth.maxRows, Math.ceil((epochs * rows) / growth.ampleSteps)));
-    if (merging === undefined) return batch;
-    const batches = epochs * Math.ceil(rows / batch);
-    const affordable = Math.floor(batches / (merging.minStepsPerLabel * Math.max(1, labels.length)));
-    return batch * Math.max(1, Math.min(merging.maxBatches, affordable));
+    return Math.max(batch, Math.min(growth.maxRows, Math.ceil((epochs * rows) / growth.ampleSteps)));
   };
   return {
-    takesTurns: merging !== undefined,
     leastRows: minRowsPerHospital,
     warmupFraction: warmup,
     usesSecureAggregation,
@@ -96,7 +88,7 @@ export function steppingPlan({
         ? Math.max(rows, minStepsPerEpoch * batch)
         : roundUp(rows, batch);
       const steps = Math.ceil((epochs * rowsPerEpoch) / (batch * known.rounds));
-      // The rates grow more slowly than by the usual square root, because a task with merged steps cannot restart after a collapse.
+      // The rates grow more slowly than by the usual square root, because a task with larger steps cannot restart after a collapse.
       const rateShare = recipe.learningRate * (open.includes('learningRate') ? Math.cbrt(batch / recipe.batch) : 1);
       return { batch, passes: epochs, steps, rateShare };
     },

@@ -21,14 +21,9 @@ import { tallyPlaces } from './rare-values.ts';
 import { traitsIn } from './surroundings.ts';
 
 /** Returns the features of a letter's candidates, without those of the words in `hidden`. */
-export function featuresIn(
-  { fields }: Form,
-  row: FilledForm,
-  hidden: readonly TextRange[],
-  hasTraits = false,
-): readonly number[] {
+export function featuresIn({ fields }: Form, row: FilledForm, hidden: readonly TextRange[]): readonly number[] {
   const letter = new Letter(row.text, { ...row, hidden });
-  const features = new Set(hasTraits ? traitsIn(letter) : []);
+  const features = new Set(traitsIn(letter));
   for (const field of fields)
     for (const group of candidatesOf(field, letter).groups) for (const one of group) features.add(one);
   return [...features];

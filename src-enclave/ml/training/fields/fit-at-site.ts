@@ -2,11 +2,9 @@
 
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
-import { recipeRevision as revision } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { ProgressOptions } from '../linear/site.ts';
 import { LinearSite } from '../linear/text-site.ts';
-import { hasChoices } from './cues.ts';
 import { rowsForExtractor } from './extractor-rows.ts';
 import { fitExtractor } from './fit-extractor.ts';
 
@@ -16,13 +14,11 @@ export async function fitAtSite(
   texts: readonly EncodedText[],
   progress: ProgressOptions,
 ): Promise<WordHead> {
-  const terms = { revision, countsCues: hasChoices(form), countsProfile: true, readsStatements: true };
   const site = new LinearSite({
-    ...terms,
     form,
     classes: form.fields.length,
     isMultiLabel: true,
     train: rowsForExtractor(form, texts),
   });
-  return (await site.run(fitExtractor(form, terms), progress)).words;
+  return (await site.run(fitExtractor(form), progress)).words;
 }

@@ -6,7 +6,7 @@ import { vectorOf, type NamedTensor } from '../../../common/base/named-tensors.t
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { isSmallCount } from '../../../common/schemas/study/count-terms.ts';
-import { minTermPeople, type Revised } from '../../../common/wire/linear-sums.ts';
+import { minTermPeople } from '../../../common/wire/linear-sums.ts';
 import type { RowCounts } from '../linear/parts.ts';
 import { fitVocabularies, maxSumBytes, maxTerms, maxVocabularySums } from '../linear/fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from '../linear/lbfgs.ts';
@@ -40,19 +40,12 @@ export function extractorWeightBytes(form: Form, words: number): number {
   );
 }
 
-/** Earlier studies lack these terms, and also learn words from rare values and from letters without a cue. */
-export type ExtractorTerms = Revised & {
-  readonly countsCues?: boolean | undefined;
-  readonly countsProfile?: boolean | undefined;
-  readonly readsStatements?: boolean | undefined;
-};
-
-export const maxExtractorSums = (form: Form, { countsCues, countsProfile }: ExtractorTerms): number =>
+export const maxExtractorSums = (form: Form): number =>
   1 +
   maxVocabularySums(vocabularyOutputs(form)) +
   settings.maxEvaluations +
-  (countsProfile ? 3 : 0) +
-  (countsCues ? settings.evaluationsForCues + 1 : 0);
+  3 +
+  (hasChoices(form) ? settings.evaluationsForCues + 1 : 0);
 
 /** Returns the place in the matrix of each of a field's parameters. The last one is its bias. */
 function placesOf({ matrix: { length }, width, first, columns }: FieldWeights): Int32Array {
@@ -66,13 +59,10 @@ export type FittedExtractor = {
   /** The mean loss of a training row, at the last point that was tried. */ readonly loss: number;
 };
 
-export function* fitExtractor(
-  form: Form,
-  { revision, countsCues, countsProfile, readsStatements }: ExtractorTerms,
-): Fit<FittedExtractor> {
+export function* fitExtractor(form: Form): Fit<FittedExtractor> {
   const { length: fields } = form.fields;
   const { wide: totals } = yield* sum({ kind: 'counts' }, [], {
-    wide: 5 + fields + (revision ? tallyLength(form) : 0),
+    wide: 5 + fields + tallyLength(form),
   });
   const [rows = 0, people = 0, windows = 0, validationRows = 0] = totals;
   const counts = { rows: Math.max(1, rows), windows, validationRows, labels: [...totals.subarray(5, 5 + fields)] };
@@ -99,7 +89,7 @@ export function* fitExtractor(
   const units = vectorOf(Float32Array.of(2 ** 26 / counts.rows));
 
   let loss = 0;
-  const smallCounts: (readonly [string, NamedTensor])[] = revision ? [['fields/rare', rare]] : [];
+  const smallCounts: (readonly [string, NamedTensor])[] = [['fields/rare', rare]];
   const tensorsAt = (points: readonly Float64Array[]): readonly (readonly [string, NamedTensor])[] => [
     ...tensors,
     ['fields/weights', { shape, values: matrixOf(points) }],
@@ -127,7 +117,7 @@ export function* fitExtractor(
       places.map(({ length }) => minimise(new Float64Array(length), evaluations)),
       evaluate,
     );
-  if (countsCues) {
+  if (hasChoices(form)) {
     const first = tensorsAt(yield* fit(settings.evaluationsForCues));
     const { narrow } = yield* sum({ kind: 'cues' }, first, { narrow: terms.length * fields });
     smallCounts.push(['fields/cues', vectorOf(Float32Array.from(narrow, (count) => Number(count >= minTermPeople)))]);
@@ -135,19 +125,14 @@ export function* fitExtractor(
   // This fit starts from zero again, so a feature that is no cue keeps nothing of the first one.
   const fitted = yield* fit(settings.maxEvaluations);
   const matrix = matrixOf(fitted);
-  const profile = countsProfile && (yield* fitProfile(form, terms.length, tensorsAt(fitted)));
-  const usualAssertions = countsProfile && (yield* fitAssertions(totals.subarray(5 + fields), tensorsAt(fitted)));
+  const profile = yield* fitProfile(form, terms.length, tensorsAt(fitted));
+  const usualAssertions = yield* fitAssertions(totals.subarray(5 + fields), tensorsAt(fitted));
   const none = new Float32Array(0);
   const [weight, bias] = [matrix.slice(0, -shape[1]), matrix.slice(-shape[1])];
   // Features are not weighted by their frequency, and the extractor has no character n-grams.
   const words = { terms, idf: terms.map(() => 1), weight, bias, chars: { terms: none, idf: none, weight: none } };
   return {
-    words: {
-      ...words,
-      ...(profile && { profile }),
-      ...(usualAssertions && { usualAssertions }),
-      ...(readsStatements && { readsStatements }),
-    },
+    words: { ...words, profile, usualAssertions, readsStatements: true },
     counts,
     loss,
   };

@@ -10,20 +10,19 @@ import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { assertions } from '../assertion/assertion.ts';
 import { judgeIn } from '../assertion/judge.ts';
 import type { FilledForm } from '../batching/encode.ts';
-import { malformed, tensorIn } from '../linear/request-tensors.ts';
+import { tensorIn } from '../linear/request-tensors.ts';
 import { candidatesJob } from '../linear/text-jobs.ts';
 import type { Sums } from '../linear/sums.ts';
 import { assertionsOfNames } from './context.ts';
 import { countCues } from './cues.ts';
 import { probabilitiesOf, weightsByField, widthOf } from './extractor.ts';
 import { FieldSums } from './field-sums.ts';
-import type { ExtractorTerms } from './fit-extractor.ts';
 import { layoutOf } from './layout.ts';
 import { profileJob } from './profile-job.ts';
 import { tallyLength } from './rare-values.ts';
 import { countAssertions } from './usual-assertions.ts';
 
-type FormSite = ExtractorTerms & {
+type FormSite = {
   readonly form: Form;
   readonly letters: readonly FilledForm[];
   /** Returns the indices of each person's letters. */
@@ -49,18 +48,17 @@ export async function withAssertions(
   form: Form,
   letters: readonly FilledForm[],
   progress: JobControls,
-  readsStatements = false,
 ): Promise<readonly FilledForm[]> {
   const read: FilledForm[] = [];
   for (const letter of letters) {
     await pause(progress);
-    const layout = layoutOf(letter.text, readsStatements);
-    read.push({ ...letter, readsStatements, assertions: await assertionsOfNames(form, layout, judgeIn(layout)) });
+    const layout = layoutOf(letter.text, true);
+    read.push({ ...letter, readsStatements: true, assertions: await assertionsOfNames(form, layout, judgeIn(layout)) });
   }
   return read;
 }
 
-/** @throws Failure message-invalid for tensors that do not fit the form, or a sum that the terms do not have; cancelled. */
+/** @throws Failure message-invalid for tensors that do not fit the form; cancelled. */
 export async function extractorSums(
   site: FormSite,
   kind: 'fields' | 'cues' | 'traits' | 'checks' | 'assertions',
@@ -70,7 +68,7 @@ export async function extractorSums(
   const given = (name: string, length?: number): Float32Array => tensorIn(tensors, name, length).values;
   const terms = given('words/terms');
   const weights = weightsByField(form, given('fields/weights', (terms.length + 1) * widthOf(form)));
-  const rare = site.revision ? given('fields/rare', tallyLength(form)) : null;
+  const rare = given('fields/rare', tallyLength(form));
   const cells = terms.length * form.fields.length;
   const cues = tensors.has('fields/cues') ? given('fields/cues', cells) : null;
   const all = { ...progress, items: letters, inputOf: (letter: FilledForm) => letter };
@@ -88,7 +86,6 @@ export async function extractorSums(
     await site.each(site.people(), (own) => countCues(counts, own.map(fieldsOf), weights));
     return { narrow: [counts] };
   }
-  if (!site.countsProfile) throw malformed();
   if (kind === 'assertions') {
     const shares = given('fields/shares', tallyLength(form));
     const counts = new Int32Array(shares.length * assertions.length);

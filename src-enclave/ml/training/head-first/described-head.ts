@@ -11,7 +11,6 @@ import type { ModelSession } from '../model-session.ts';
 import {
   affirmingSentences,
   backgroundPassages,
-  earlierPassages,
   listsAndSingleStatements,
   nonAffirmingSentences,
 } from './description-texts.ts';
@@ -27,8 +26,6 @@ const scales = {
   allLabels: { logitsPerSpread: 44, thresholdInSpreads: 0.22 },
   /** Without differential privacy, the head is as small as a random one. The linear stage uses only its directions. */
   unprotected: { logitsPerSpread: 2, thresholdInSpreads: 0.22 },
-  /** A run of release 0.2.0 resumes from the head that it began with. */
-  earlier: { logitsPerSpread: 30, thresholdInSpreads: 1 / 3 },
 } as const;
 /** The weight of what separates an affirmed finding from a mere mention, relative to what separates it from other findings. */
 const affirmationWeight = 0.5;
@@ -75,7 +72,7 @@ export async function describeHead(
     });
     return (await session.vectors(texts, parameters)).map((vector) => Float64Array.from(vector));
   };
-  const neutral = await read(kind === 'earlier' ? earlierPassages('') : backgroundPassages());
+  const neutral = await read(backgroundPassages());
   const centre = meanOf(neutral);
   const deviations = neutral.map((vector) => minus(vector, centre));
   const spread = Math.sqrt(deviations.reduce((sum, deviation) => sum + dot(deviation, deviation), 0) / neutral.length);
@@ -85,7 +82,6 @@ export async function describeHead(
       ? unit(minus(meanOf(await read(lists)), meanOf(await read(singles))))
       : [];
   const directionOf = async (description: string): Promise<Float64Array> => {
-    if (kind === 'earlier') return minus(meanOf(await read(earlierPassages(`${description}. `))), centre);
     const affirmed = meanOf(await read(affirmingSentences(description)));
     const affirmation = unit(minus(affirmed, meanOf(await read(nonAffirmingSentences(description)))));
     return unit(minus(affirmed, centre)).map(

@@ -193,39 +193,3 @@ export function listsAndSingleStatements(): { readonly lists: string[]; readonly
   });
   return { lists, singles: [...otherFindings.map(affirmedInTurn), ...routineSentences] };
 }
-
-const neutralPassages = [
-  [
-    'A 54-year-old woman was admitted to the hospital with symptoms that had begun two weeks earlier.',
-    'She had no known allergies.',
-  ],
-  [
-    'The patient is a man with a medical history of several chronic diseases.',
-    'He takes his usual medication and lives with his family.',
-  ],
-  [
-    'On physical examination the patient was in good general condition.',
-    'The vital signs were stable and there were no other findings.',
-  ],
-  [
-    'Laboratory tests were requested on admission.',
-    'Most values were within the normal range, and the tests were repeated the next day.',
-  ],
-  [
-    'An imaging study was performed and compared with the previous one.',
-    'The findings were discussed with the specialist.',
-  ],
-  [
-    'Further tests confirmed the diagnosis.',
-    'Treatment was started, and the symptoms improved over the following days.',
-  ],
-  ['The procedure was performed without complications.', 'The patient recovered well and was transferred to the ward.'],
-  [
-    'The patient was discharged home after one week.',
-    'At the follow-up visit six months later there were no new complaints.',
-  ],
-] as const;
-
-/** Returns the passages of release 0.2.0, with `inserted` between the two sentences of each. */
-export const earlierPassages = (inserted: string): string[] =>
-  neutralPassages.map(([before, after]) => `${before} ${inserted}${after}`);

@@ -47,9 +47,9 @@ export type ClassifierInputs<Event> = ProgressOptions & {
 
 const { standInFolds } = tuningConstants.selection;
 
-async function* learnWithLinearStage<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
+async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
   const { frozen, evaluator, train, validation, tune, onLinear, settings } = inputs;
-  const { revision, tuningPolicy } = settings;
+  const { revision } = settings;
   const { layout, headParameterNames } = frozen.session.definition;
   const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder, revision });
   const isPair = train[0]?.source?.length === 2;
@@ -60,7 +60,6 @@ async function* learnWithLinearStage<Event>(inputs: ClassifierInputs<Event>): As
     describedLabels: inputs.describedLabels,
     headTensors: [...headParameterNames],
     revision,
-    tuningPolicy,
   };
   const initial = splitParameters(layout, frozen.initial);
   const stage = await site.run(fitLinearStage(task, initial, inputs.countsWords), inputs);
@@ -87,10 +86,7 @@ async function* learnWithLinearStage<Event>(inputs: ClassifierInputs<Event>): As
 }
 
 /** @throws Failure cancelled, and what `tune` throws. */
-export async function* learnHeadFirst<Event>(
-  inputs: ClassifierInputs<Event>,
-  learn = learnWithLinearStage<Event>,
-): AsyncGenerator<Event, Learned, void> {
+export async function* learnHeadFirst<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
   const { train, validation, tune } = inputs;
   if (tune === null || validation.length > 0 || train.length < standInFolds) return yield* learn(inputs);
   const folds = foldsOf(train, standInFolds);

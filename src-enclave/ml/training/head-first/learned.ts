@@ -20,7 +20,7 @@ export type Learned = {
   readonly baseline: Baseline | null;
   /** True if more than the head was trained and kept. */
   readonly isTuned: boolean;
-  /** Absent if the recipe of an earlier release did not record it. */
+  /** Absent until it is known whether fine-tuning is kept. */
   readonly fineTuning?: FineTuning | undefined;
   /** The linear stage, if a fine-tuned model has replaced it. */
   readonly linear?: Pick<Learned, 'logits' | 'decision'> | undefined;

@@ -1,7 +1,6 @@
 // Chooses between a fine-tuned adapter and the best model so far, on the validation rows of all sites. They are compared by their calibrated
-// loss, because F1 on a few positives is mostly chance. Runs of release 0.3.0 average the two, unless the adapter is clearly better.
+// loss, because F1 on a few positives is mostly chance.
 
-import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { wordTensors } from '../../model/adapters/word-file.ts';
 import { timesByLabel, type WordHead } from '../../model/heads/word-head.ts';
@@ -10,7 +9,7 @@ import { evaluateBlends, fitBlends, fitDecisions, type Blend, type FittedBlend, 
 import { hasBias, type KeptFacts, type KeptModel, type LinearTask } from './fit-linear.ts';
 import { priorShare } from './label-prior.ts';
 import { withPrefix, type Fit } from './sums.ts';
-import { policyOf, tuningConstants } from '../../../common/options/tuning-policy.ts';
+import { tuningConstants } from '../../../common/options/tuning-policy.ts';
 import { plus, priorOf, unblend, withHead, withScales } from './saved-form.ts';
 import { interceptTensors } from './site-intercepts.ts';
 
@@ -42,16 +41,6 @@ function withSteadyThreshold(decision: Decision | null, earlier: Decision | null
   return { ...decision, finding: { ...own, threshold: kept.fitted, fitted: kept.fitted } };
 }
 
-/** An averaged adapter resembles the model before it, so their thresholds are averaged too, each weighted by its held-out positives. */
-function withPooledThreshold(decision: Decision | null, earlier: Decision | null): Decision | null {
-  const [own, kept] = [decision?.finding, earlier?.finding];
-  if (!decision || !own || own.label !== kept?.label) return decision;
-  const mean = (own.cases * own.fitted + kept.cases * kept.fitted) / (own.cases + kept.cases);
-  // The decision records the true and false positives at each whole per cent.
-  const threshold = Math.min(99, Math.max(1, Math.round(100 * mean))) / 100;
-  return { ...decision, finding: { ...own, threshold, fitted: threshold } };
-}
-
 /** Returns helpers for scoring the validation rows with an adapter and the kept model's word-count models. */
 function validationOf(task: LinearTask, { model: { words }, facts }: KeptModel) {
   const outputs = { classes: task.labels.length, isMultiLabel: task.isMultiLabel, positive: facts.positive };
@@ -79,11 +68,11 @@ function* validationLoss(kept: KeptModel, { scoredWith, blendOf }: ReturnType<ty
   return evaluation?.value ?? Infinity;
 }
 
-/** Returns true if the validation set can calibrate a fine-tuned model. Runs of release 0.2.0 never rely on that. */
-function canCalibrate(task: LinearTask, { counts, positive }: KeptFacts): boolean {
+/** Returns true if the validation set can calibrate a fine-tuned model. */
+function canCalibrate({ counts, positive }: KeptFacts): boolean {
   const { validationRows, labels, rows } = counts;
   const cases = positive === null ? Infinity : (validationRows * (labels[positive] ?? 0)) / rows;
-  return policyOf(task).dropsNeedlessWords && validationRows >= minToCalibrate.rows && cases >= minToCalibrate.cases;
+  return validationRows >= minToCalibrate.rows && cases >= minToCalibrate.cases;
 }
 
 /** Returns the blend of an adapter without word features if it makes almost no mistakes on the validation rows, and otherwise null. */
@@ -101,7 +90,7 @@ export function* canImprove(task: LinearTask, kept: KeptModel): Fit<boolean> {
   const [{ model, facts }, validation] = [kept, validationOf(task, kept)];
   if (!facts.hasLearned || facts.counts.validationRows === 0) return true;
   if ((yield* validationLoss(kept, validation)) > solvedLoss) return true;
-  if (model.words === null || !canCalibrate(task, facts)) return false;
+  if (model.words === null || !canCalibrate(facts)) return false;
   return (yield* solvedWithoutWords(task, kept, validation.scoredWith(model.adapter))) === null;
 }
 
@@ -115,16 +104,6 @@ function* withWords(task: LinearTask, kept: KeptModel, heldOut: HeldOut): Fit<Fi
   return fitted ?? { blend: centre, loss: 0 };
 }
 
-/** Averages the weights of two adapters, which acts like an ensemble of both at the cost of one (Wortsman et al. 2022, arXiv 2109.01903). */
-function halfway(from: NamedTensors, to: NamedTensors): NamedTensors {
-  return new Map(
-    [...to].map(([name, { shape, values }]) => {
-      const other = expectDefined(from.get(name), name).values;
-      return [name, { shape, values: values.map((value, at) => (value + (other[at] ?? 0)) / 2) }];
-    }),
-  );
-}
-
 type Candidate = FittedBlend & Pick<KeptModel['model'], 'adapter' | 'words'> & { readonly heldOut: HeldOut };
 
 /** Returns the adapter and the blend that replace the kept model, or null if it stays. */
@@ -135,29 +114,22 @@ function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): F
     facts.counts.validationRows > 0 && facts.hasLearned ? yield* validationLoss(kept, validation) : Infinity;
   const whole = { adapter: tuned, heldOut: validation.scoredWith(tuned) };
   const fitted = { ...whole, words, ...(yield* withWords(task, kept, whole.heldOut)) };
-  if (!canCalibrate(task, facts) || before === Infinity)
+  if (!canCalibrate(facts) || before === Infinity)
     return fitted.loss + (facts.isTuned ? 0 : chanceLoss) < before ? fitted : null;
 
   const alone = task.hasFewSums?.() ? null : yield* solvedWithoutWords(task, kept, whole.heldOut);
   if (alone) return { ...whole, words: null, ...alone };
-  if (isClearlyBelow(fitted.loss, before)) return fitted;
-  // An adapter that did not start from the kept head cannot be averaged with it.
-  const canAverage = policyOf(task).averagesModels && (facts.isTuned || !facts.hasRandomHead);
-  if (!canAverage) return fitted.loss + chanceLoss < before ? fitted : null;
-  const adapter = halfway(model.adapter, tuned);
-  const heldOut = validation.scoredWith(adapter);
-  const mean = { adapter, heldOut, words, ...(yield* withWords(task, kept, heldOut)) };
-  return mean.loss - chanceLoss < before ? mean : null;
+  return isClearlyBelow(fitted.loss, before) || fitted.loss + chanceLoss < before ? fitted : null;
 }
 
 /** Returns the model to keep after fine-tuning. Without validation rows, the fine-tuned adapter always replaces the kept one. */
 export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
   const next = yield* successorOf(task, kept, tuned);
-  return next === null ? kept : yield* calibratedModel(task, kept, next, next.adapter !== tuned);
+  return next === null ? kept : yield* calibratedModel(task, kept, next);
 }
 
-/** Turns a candidate into a complete model. @param resemblesKept True if it is so close to the kept model that their thresholds are pooled. */
-function* calibratedModel(task: LinearTask, kept: KeptModel, next: Candidate, resemblesKept: boolean): Fit<KeptModel> {
+/** Turns a candidate into a complete model. */
+function* calibratedModel(task: LinearTask, kept: KeptModel, next: Candidate): Fit<KeptModel> {
   const [{ model, facts }, { adapter, heldOut }] = [kept, next];
   const rows = facts.counts.validationRows;
   const { scales, factorsOf, shift, calibrated } = unblend(heldOut, next.blend, hasBias(task) || next.words !== null);
@@ -170,9 +142,7 @@ function* calibratedModel(task: LinearTask, kept: KeptModel, next: Candidate, re
     model: {
       adapter: withHead(adapter, task, (values, isBias) => (isBias && !words ? plus(values, shift) : values.slice())),
       words: words && { ...words, bias: plus(words.bias, shift) },
-      decision: policyOf(task).averagesModels
-        ? withPooledThreshold(own, resemblesKept ? model.decision : null)
-        : withSteadyThreshold(own, model.decision),
+      decision: withSteadyThreshold(own, model.decision),
     },
     facts: { ...facts, scales, loss: next.loss / Math.max(1, rows), isTuned: true, hasLearned: true },
   };
@@ -217,7 +187,5 @@ export function* chooseOnCurrentRows(
   const stays =
     next === stage ? fitted.loss - chanceLoss < stageLoss : isClearlyBelow(fitted.loss, rows * next.facts.loss);
   if (!stays) return next;
-  const resemblesStage =
-    words === stage.model.words && !stage.facts.hasRandomHead && !isClearlyBelow(fitted.loss, stageLoss);
-  return yield* calibratedModel(task, stage, { ...fitted, adapter, words, heldOut }, resemblesStage);
+  return yield* calibratedModel(task, stage, { ...fitted, adapter, words, heldOut });
 }

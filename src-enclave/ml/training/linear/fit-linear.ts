@@ -6,7 +6,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import { hasOptionalParts, type LinearPart } from '../../../common/wire/linear-sums.ts';
+import { hasOptionalParts, type LinearPart, type Revised } from '../../../common/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { describedWeights } from './described-prior.ts';
 import { fitBlends, fitDecisions, type FittedBlend } from './fit-blend.ts';
@@ -14,8 +14,8 @@ import { fitParts } from './fit-parts.ts';
 import type { FittedPart, RowCounts } from './parts.ts';
 import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
-import { fitExtractor, type ExtractorTerms } from '../fields/fit-extractor.ts';
-import { policyOf, tuningConstants, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
+import { fitExtractor } from '../fields/fit-extractor.ts';
+import { tuningConstants, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
 import { baselinePriors, chooseBaseline, wordPartsOf, type Baseline } from './fit-baseline.ts';
 import { asWordHead, headOf, outOfFold, plus, unblend, withHead, withScales } from './saved-form.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
@@ -41,7 +41,7 @@ export type KeptFacts = {
   readonly hasLearned: boolean;
   /** True if the linear model's held-out loss is still high, and there are enough rows for fine-tuning to lower it. */
   readonly isUnsolved: boolean;
-  /** True if the head alone is no better than the label prior, so fine-tuning starts from a random one. Release 0.2.0 omits it. */
+  /** True if the head alone is no better than the label prior, so fine-tuning starts from a random one. */
   readonly hasRandomHead?: boolean | undefined;
 };
 
@@ -51,7 +51,7 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
   Pace &
   WithIntercepts &
   RecordedPolicy &
-  ExtractorTerms & {
+  Revised & {
     readonly isMultiLabel: boolean;
     /** True if each row has two texts. */
     readonly isPair?: boolean | undefined;
@@ -65,7 +65,7 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
 
 export const hasBias = ({ headTensors }: LinearTask): boolean => headTensors.length > 1;
 
-const { maxLossShare, minUnsolvedRows } = tuningConstants.linearStage;
+const { maxLossShare, minUnsolvedRows, unsolvedLossShare } = tuningConstants.linearStage;
 /** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
 const costOfWords = 2;
 
@@ -79,8 +79,8 @@ export type LinearStage = KeptModel & {
   readonly start: NamedTensors;
 };
 
-function* extractorStage(form: Form, adapter: NamedTensors, recipe: ExtractorTerms): Fit<LinearStage> {
-  const { words, counts, loss } = yield* fitExtractor(form, recipe);
+function* extractorStage(form: Form, adapter: NamedTensors): Fit<LinearStage> {
+  const { words, counts, loss } = yield* fitExtractor(form);
   const facts = { positive: null, counts, scales: [], loss, isTuned: false, hasLearned: true, isUnsolved: false };
   return { model: { adapter, words, decision: null }, facts, baseline: null, start: adapter };
 }
@@ -106,7 +106,7 @@ function bestHead(heads: readonly LinearPart[], blends: readonly FittedBlend[], 
 }
 
 export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsWords: boolean): Fit<LinearStage> {
-  if (task.form !== undefined) return yield* extractorStage(task.form, initial, task);
+  if (task.form !== undefined) return yield* extractorStage(task.form, initial);
   const initialHead = task.headTensors.map((name) => initial.get(name)).find((one) => one?.shape.length === 2);
   const isDescribed = task.labels.map((label) => task.describedLabels?.includes(label) === true);
   const described =
@@ -152,7 +152,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const words = hasWords ? asWordHead(outputs, ofWords.map(partOf), factors) : null;
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
-  const isUnsolved = best.loss > policyOf(task).unsolvedLossShare * priorLoss && counts.rows >= minUnsolvedRows;
+  const isUnsolved = best.loss > unsolvedLossShare * priorLoss && counts.rows >= minUnsolvedRows;
   const hasRandomHead = !(headOnly.loss < maxLossShare * priorLoss);
   const hasLearned = best.loss < maxLossShare * priorLoss;
   return {

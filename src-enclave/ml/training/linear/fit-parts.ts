@@ -32,10 +32,8 @@ function* describeParts(options: PartsOptions, facts: RowFacts): Fit<readonly Pa
   const { outputs, counts, maxCount, models, vocabularies, units } = facts;
   const head = facts.headRescaling(outputCount(outputs));
   const asked = vocabularies.filter(({ kind }) => options.parts.includes(kind));
-  const weighed = options.revision
-    ? yield* withCounting(asked, (words) => informationOf(words, outputs, maxCount), options)
-    : asked;
-  const factors = yield* fitRatios(weighed, outputs, { ...counts, models, maxCount, revision: options.revision });
+  const weighed = yield* withCounting(asked, (words) => informationOf(words, outputs, maxCount), options);
+  const factors = yield* fitRatios(weighed, outputs, { ...counts, models, maxCount });
 
   return options.parts.map((name): Part => {
     if (name === 'head') return { name, vocabulary: null, width, units: units.head, ...head };

@@ -4,7 +4,7 @@
 import { expectDefined } from '../../../common/base/expect.ts';
 import { vectorOf } from '../../../common/base/named-tensors.ts';
 import { sumBy, sumOf } from '../../../common/base/sums.ts';
-import { minTermPeople, recipeRevision, type Revised } from '../../../common/wire/linear-sums.ts';
+import { minTermPeople } from '../../../common/wire/linear-sums.ts';
 import { labelEntropy } from '../collapse-detection.ts';
 import { reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { outputCount, type Outputs } from './outputs.ts';
@@ -56,7 +56,7 @@ export type TermFactors = { readonly ratios: Float32Array; readonly baseline: Fl
 /** Only terms that are more common with a label count for it, and the ratios are normalised so that a row's norm stays 1 on average. */
 function factorsOf(
   rowsWith: Count,
-  peopleWith: Count | null,
+  peopleWith: Count,
   meanSquares: Float64Array,
   outputs: number,
   maxTerms: number,
@@ -66,7 +66,7 @@ function factorsOf(
   const [ratios, baseline] = [new Float32Array(width * outputs), new Float32Array(width * outputs)];
   for (let output = 0; output < outputs; output++) {
     const cases = rowsWith(width, output);
-    if (peopleWith && Math.min(peopleWith(width, output), rows - cases) < minTermPeople) continue;
+    if (Math.min(peopleWith(width, output), rows - cases) < minTermPeople) continue;
     const dense = meanSquares.map((_, term) => {
       const [hits, all] = [rowsWith(term, output), rowsWith(term, outputs)];
       // Both rates are smoothed toward the term's share of all rows, as if one more row had it.
@@ -74,7 +74,7 @@ function factorsOf(
       const ratio = (hits + 1) / (cases + smoothing) / ((all - hits + 1) / (rows - cases + smoothing));
       return Math.max(0, Math.log(ratio));
     });
-    const own = peopleWith ? sparseRatios(dense, (term) => peopleWith(term, output), maxTerms) : dense;
+    const own = sparseRatios(dense, (term) => peopleWith(term, output), maxTerms);
     const length = Math.sqrt(own.reduce((total, ratio, term) => total + ratio ** 2 * (meanSquares[term] ?? 0), 1e-9));
     for (const [term, ratio] of own.entries()) {
       ratios[term * outputs + output] = ratio / length;
@@ -88,28 +88,26 @@ function factorsOf(
 export type TermCounts = {
   readonly squares: Float64Array;
   readonly ofRows: Int32Array;
-  readonly ofPeople: Int32Array | null;
+  readonly ofPeople: Int32Array;
 };
-
-type CountOptions = Revised & { readonly maxCount?: number | undefined };
 
 function* countByLabel(
   vocabularies: readonly KindVocabulary[],
   outputs: Outputs,
-  { revision, maxCount }: CountOptions,
+  maxCount: number | undefined,
 ): Fit<readonly TermCounts[]> {
   const sizeOf = (terms: number): number => (terms + 1) * folds * (outputCount(outputs) + 1);
   const widths = vocabularies.map(({ terms }) => terms.length);
   const { wide, narrow } = yield* sum(
     { kind: 'ratios', kinds: vocabularies.map(({ kind }) => kind), positive: outputs.positive },
     vocabularies.flatMap(({ tensors }) => tensors),
-    { wide: sumOf(widths), narrow: (revision ? 2 : 1) * sumBy(widths, sizeOf), maxCount },
+    { wide: sumOf(widths), narrow: 2 * sumBy(widths, sizeOf), maxCount },
   );
   const [nextSquares, nextCounts] = [reader(wide), reader(narrow)];
   return widths.map((width) => ({
     squares: nextSquares(width),
     ofRows: nextCounts(sizeOf(width)),
-    ofPeople: revision ? nextCounts(sizeOf(width)) : null,
+    ofPeople: nextCounts(sizeOf(width)),
   }));
 }
 
@@ -117,10 +115,10 @@ function* countByLabel(
 export function* fitRatios(
   vocabularies: readonly KindVocabulary[],
   outputs: Outputs,
-  { rows, models, ...options }: CountOptions & { readonly rows: number; readonly models: number },
+  { rows, models, maxCount }: { readonly rows: number; readonly models: number; readonly maxCount: number | undefined },
 ): Fit<readonly (readonly TermFactors[])[]> {
   if (vocabularies.length === 0) return [];
-  const all = yield* countByLabel(vocabularies, outputs, options);
+  const all = yield* countByLabel(vocabularies, outputs, maxCount);
   return all.map((counts) => factorsByModel(counts, outputCount(outputs), { rows, models, maxTerms: maxTermsOfLabel }));
 }
 
@@ -134,11 +132,11 @@ export function factorsByModel(
   // If nearly everybody has a label, the terms without a weight would list the letters of the few others, so it gets no terms.
   const isSafe = Array.from(
     { length: count },
-    (_, output) => ofPeople && peopleWithout(ofRows, ofPeople, output, count) >= minTermPeople,
+    (_, output) => peopleWithout(ofRows, ofPeople, output, count) >= minTermPeople,
   );
   return Array.from({ length: models }, (_, model) => {
-    const people = ofPeople && countOf(ofPeople, count, model - 1);
-    const ifSafe: Count | null = people && ((term, output) => (isSafe[output] ? people(term, output) : 0));
+    const people = countOf(ofPeople, count, model - 1);
+    const ifSafe: Count = (term, output) => (isSafe[output] ? people(term, output) : 0);
     return factorsOf(countOf(ofRows, count, model - 1), ifSafe, meanSquares, count, maxTerms);
   });
 }
@@ -147,7 +145,7 @@ export function factorsByModel(
 const lossOf = (cases: number, rows: number): number => rows * (labelEntropy([cases, rows - cases]) ?? 0);
 
 export function* informationOf(words: KindVocabulary, outputs: Outputs, maxCount?: number): Fit<number> {
-  const [counts] = yield* countByLabel([words], outputs, { revision: recipeRevision, maxCount });
+  const [counts] = yield* countByLabel([words], outputs, maxCount);
   return informationIn(expectDefined(counts, 'counts'), outputCount(outputs));
 }
 

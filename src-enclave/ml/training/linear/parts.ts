@@ -40,7 +40,7 @@ export const evaluationLimit =
   (): number =>
     Math.min(hasFewSums?.() ? fewEvaluations : Infinity, settings[part].maxEvaluations);
 
-/** A finding's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
+/** A finding's few terms carry the whole norm of a row, so they need a stronger penalty than those of a softmax. */
 const sparsePenalty = 3;
 
 /** More classes than this leave each with so few rows that the full penalty would keep the head from learning. */
@@ -50,7 +50,7 @@ export function penaltyOf(part: LinearPart, outputs: Outputs, { revision }: Revi
   const share = isHead(part) && hasOptionalParts({ revision }) ? Math.min(1, maxFullyPenalised / outputs.classes) : 1;
   // A softmax spreads a difference of logits over two weights, which halves its penalty.
   if (isSoftmax(outputs)) return 2 * share * settings[part].penalty;
-  return revision && (part === 'words' || part === 'chars') ? sparsePenalty : settings[part].penalty;
+  return part === 'words' || part === 'chars' ? sparsePenalty : settings[part].penalty;
 }
 
 export type PartsOptions = LabelSpace &

@@ -19,7 +19,7 @@ import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/stud
 import { linearForm } from '../../../common/options/reading.ts';
 import type { Baseline } from './fit-baseline.ts';
 
-/** How a model came about. Only terms with `linear.revision` publish it, so that the models of earlier studies keep their hashes. */
+/** How a model came about. */
 export type ModelHistory = {
   readonly fineTuning?: FineTuning | undefined;
   /** The linear stage, if a fine-tuned model has replaced it. Its `adapter` has only the head, because the rest is the initial adapter. */

@@ -19,24 +19,21 @@ export const sourceOf = (text: EncodedText): Source => expectDefined(wordSources
 
 type Counted = {
   readonly kinds: readonly TermKind[];
-  /** If true, one vocabulary serves plain and scoped counting, between which the fit chooses later. */
-  readonly hasScopes: boolean;
   readonly isSalted?: boolean;
   readonly keepsIdentifiers: boolean;
   readonly form: Form | undefined;
-  readonly countsProfile?: boolean | undefined;
 };
 
 type Terms = readonly (readonly [TermKind, Int32Array])[];
 /** Returns the distinct terms of each kind in one person's rows. */
 export type TermsJob = Job<Counted, readonly (Source | FilledForm)[], Terms>;
 
-export function termsIn({ kinds, hasScopes, isSalted }: Counted, rows: readonly Source[]): Terms {
-  const ways = hasScopes ? [false, true] : [false];
+/** One vocabulary serves plain and scoped counting, between which the fit chooses later. */
+export function termsIn({ kinds, isSalted }: Counted, rows: readonly Source[]): Terms {
   return kinds.map((kind) => {
     const terms = new Set<number>();
     for (const texts of rows)
-      for (const isScoped of ways)
+      for (const isScoped of [false, true])
         for (const term of countTerms(kind, texts, { isScoped, isSalted }).keys()) terms.add(term);
     return [kind, Int32Array.from(terms)];
   });

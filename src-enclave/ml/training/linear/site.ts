@@ -75,8 +75,6 @@ export type SiteOptions = LabelSpace &
     readonly termKey?: Uint8Array;
     /** Set for structured extraction. The terms of the kind `words` are then the features of the linear extractor. */
     readonly form?: Form | undefined;
-    readonly countsProfile?: boolean | undefined;
-    readonly readsStatements?: boolean | undefined;
     /** Skips redaction. Only for models that are never saved or sent. */
     readonly keepsIdentifiers?: boolean;
   };
@@ -197,7 +195,7 @@ export class BagSite {
   }
 
   async #counts(): Promise<Sums> {
-    const { train, validation = [], classes, encoder, form, revision } = this.#options;
+    const { train, validation = [], classes, encoder, form } = this.#options;
     const width = encoder?.width ?? 0;
     const [sums, totals] = [new Float64Array(width), { windows: 0, squares: 0 }];
     for (const vectors of (await encoder?.vectors(train, this.#progress)) ?? []) {
@@ -209,24 +207,22 @@ export class BagSite {
     const windows = encoder ? totals.windows : windowCount(train);
     const rows = [train.length, byPerson(train).length, windows, validation.length, totals.squares];
     const valuesOf = (own: Texts) => own.map((text) => filledOf(text).values);
-    const tally = form && revision ? tallyOf(form, byPerson(train).map(valuesOf)) : [];
+    const tally = form ? tallyOf(form, byPerson(train).map(valuesOf)) : [];
     return { wide: [rows, countLabels(train, classes), sums, tally] };
   }
 
   #terms(kinds: readonly TermKind[]): Promise<SiteTerms> {
     return this.#remembered('terms', kinds, async () => {
-      const { train, termKey = null, keepsIdentifiers = false, form, revision, countsProfile } = this.#options;
+      const { train, termKey = null, keepsIdentifiers = false, form, revision } = this.#options;
       const terms = new SiteTerms(termKey);
       const letters = form ? (await this.#ofForms()).letters : [];
       const rows = train.map((text, row) => ({ person: text.person, input: letters[row] ?? jobs.sourceOf(text) }));
       const inputOf = (own: Readonly<typeof rows>) => own.map(({ input }) => input);
       const counted = {
         kinds,
-        hasScopes: Boolean(revision),
         isSalted: saltsTerms({ revision }),
         keepsIdentifiers,
         form,
-        countsProfile,
       };
       const people = { ...this.#progress, items: byPerson(rows), inputOf };
       for await (const [, found] of mapInParallel(this.#reader.termsJob, counted, people))
@@ -236,7 +232,7 @@ export class BagSite {
   }
 
   async #ratios({ kinds, positive }: Extract<LinearQuery, { kind: 'ratios' }>, tensors: NamedTensors): Promise<Sums> {
-    const { train, revision } = this.#options;
+    const { train } = this.#options;
     const outputs = this.#outputs(positive);
     const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
     for (const kind of kinds) {
@@ -250,7 +246,7 @@ export class BagSite {
       const all = { ...this.#progress, items: people, inputOf: (own: (typeof people)[0]) => own.map(counted) };
       const [squares, ofRows, ofPeople] = await sumInParallel(jobs.ratiosJob, { width, outputs }, all);
       wide.push(squares);
-      narrow.push(ofRows, ...(revision ? [ofPeople] : []));
+      narrow.push(ofRows, ofPeople);
     }
     return { wide, narrow };
   }
@@ -286,14 +282,12 @@ export class BagSite {
   }
 
   async #ofForms() {
-    const { train, countsProfile, readsStatements } = this.#options;
+    const { train } = this.#options;
     const [form, letters] = [expectDefined(this.#options.form, 'form'), train.map(filledOf)];
-    const read = () =>
-      expectDefined(this.#reader.withAssertions, 'extractor')(form, letters, this.#progress, readsStatements);
+    const read = () => expectDefined(this.#reader.withAssertions, 'extractor')(form, letters, this.#progress);
     return {
-      ...this.#options,
       form,
-      letters: countsProfile ? await this.#remembered('letters', [], read) : letters,
+      letters: await this.#remembered('letters', [], read),
       people: () => [...groupBy([...train.keys()], (row) => train[row]?.person ?? row).values()],
       progress: this.#progress,
       remembered: this.#remembered.bind(this),

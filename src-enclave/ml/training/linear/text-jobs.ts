@@ -10,7 +10,7 @@ import { termsIn, type TermsJob } from './site-jobs.ts';
 export const termsJob: TermsJob = {
   name: 'terms',
   open: async (counted) => {
-    const { keepsIdentifiers, form, countsProfile } = counted;
+    const { keepsIdentifiers, form } = counted;
     // The redaction module is slow to load, so it is imported only when it is needed.
     const redaction = keepsIdentifiers ? null : await import('../../../data/identifiers/default-redaction.ts');
     const redacted = (text: WordSource) => (redaction ? redactedSource(text, redaction.withoutIdentifiers) : text);
@@ -19,7 +19,7 @@ export const termsJob: TermsJob = {
         if (form !== undefined) {
           const features = own
             .filter((row) => 'text' in row)
-            .flatMap((row) => featuresIn(form, row, redaction?.findIdentifiers(row.text) ?? [], countsProfile));
+            .flatMap((row) => featuresIn(form, row, redaction?.findIdentifiers(row.text) ?? []));
           return [['words', Int32Array.from(new Set(features))]];
         }
         const rows = own.filter((row) => 'length' in row).map((texts) => texts.map(redacted));

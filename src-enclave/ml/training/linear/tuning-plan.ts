@@ -1,19 +1,14 @@
 // Decides how an adapter is fine-tuned, from the training mode, the recipe and what the linear stage has found. Trainers, coordinators and
 // cost estimates only carry out this plan. The function is pure, so a resumed run or study makes the same plan again.
 
-import {
-  policyOf,
-  tuningConstants,
-  type RecordedPolicy,
-  type TuningMode,
-} from '../../../common/options/tuning-policy.ts';
-import type { LinearTerms } from '../../../common/wire/linear-sums.ts';
+import { tuningConstants, type TuningMode } from '../../../common/options/tuning-policy.ts';
+import type { LinearTerms, Revised } from '../../../common/wire/linear-sums.ts';
 import { hasManyWindows } from '../batching/windows.ts';
 import type { DivergenceCheck } from '../divergence.ts';
 import type { KeptFacts } from './fit-linear.ts';
 
 /** What is known before the linear stage. */
-export type TuningSettings = RecordedPolicy &
+export type TuningSettings = Revised &
   Pick<LinearTerms, 'tuningFactor' | 'maxServerRate'> & {
     readonly mode: TuningMode;
     readonly isMultiLabel?: boolean;
@@ -24,7 +19,6 @@ export type TuningSettings = RecordedPolicy &
     readonly isTuningAsked?: boolean;
     /** True if the recipe's number of epochs must not change. */
     readonly hasFixedEpochs?: boolean;
-    readonly usesSecureAggregation?: boolean | undefined;
     /** For split training: the number of all layers divided by the number of trained layers. */
     readonly layerSaving?: number;
   };
@@ -56,8 +50,6 @@ export type TuningPlan = {
   readonly divergence: DivergenceCheck | undefined;
   /** True if an earlier epoch or round is kept when it was clearly better on the validation set. */
   readonly keepsBest: boolean;
-  /** True if the rows that stand in for a missing validation set may decide that. */
-  readonly selectsOnStandIn: boolean;
   /** True if rounds are shortened or extended according to the training loss. */
   readonly adaptsLength: boolean;
 };
@@ -73,27 +65,18 @@ export function rateDivisorFor(
   return hasRandomHead ? tuningFactor : 1;
 }
 
-function epochsOverWholeModel(settings: TuningSettings, facts: TuningFacts): number | undefined {
+function epochsOverLongTexts({ layerSaving = 1 }: TuningSettings, facts: TuningFacts): number {
   const { minEpochs, maxEpochs, windowsPerText } = tuningConstants.longTexts;
   if (facts.isUnsolved) return maxEpochs;
-  if (!policyOf(settings).readsKeyPassages) return undefined;
   const affordable = Math.floor((windowsPerText * facts.counts.rows) / facts.counts.windows);
-  return Math.max(facts.hasRandomHead ? 1 : minEpochs, Math.min(maxEpochs, affordable));
-}
-
-function epochsOverLongTexts(settings: TuningSettings, facts: TuningFacts): number | undefined {
-  const { minEpochs, maxEpochs } = tuningConstants.longTexts;
-  const epochs = epochsOverWholeModel(settings, facts);
-  if (epochs === undefined) return undefined;
-  if (policyOf(settings).addsSecureEpoch && settings.usesSecureAggregation && epochs === minEpochs) return epochs + 1;
+  const epochs = Math.max(facts.hasRandomHead ? 1 : minEpochs, affordable);
   // Fewer trained layers make a step cheaper, and need more steps to learn as much.
-  return Math.min(maxEpochs, Math.ceil(epochs * (settings.layerSaving ?? 1)));
+  return Math.min(maxEpochs, Math.ceil(epochs * layerSaving));
 }
 
 /** @param facts Null if there is no linear stage, or if it was abandoned. */
 export function planTuning(settings: TuningSettings, facts: TuningFacts | null): TuningPlan {
   const { mode, restarts, divergence, maxServerRate = 1 } = settings;
-  const policy = policyOf(settings);
   const isLong = facts !== null && hasManyWindows(facts.counts);
   const hasRandomHead = facts?.hasRandomHead === true;
   // In rounds, every hospital trains the epochs that the terms state.
@@ -102,19 +85,19 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
   const hasDefaultLimit = facts !== null && (mode === 'local-only' || mode === 'split');
   const maxRestarts = hasDefaultLimit || divergence ? tuningConstants.collapse.maxRestarts : (restarts ?? 0);
   return {
-    skipsIfSolved: policy.skipsIfSolved.includes(mode) && facts !== null && !settings.isTuningAsked,
+    skipsIfSolved: (mode === 'train' || mode === 'local-only') && facts !== null && !settings.isTuningAsked,
     isLong,
     maxEpochs: isLong && areEpochsOpen ? epochsOverLongTexts(settings, facts) : undefined,
-    ampleSteps: facts === null ? undefined : policy.ampleSteps,
+    ampleSteps: facts === null ? undefined : tuningConstants.linearStage.ampleSteps,
     // A head that fits poorly, as it does when the label depends on word order, cannot point to the key passages.
-    readsKeyPassages: policy.readsKeyPassages && isLong && !facts.isUnsolved && !hasRandomHead,
+    readsKeyPassages: isLong && !facts.isUnsolved && !hasRandomHead,
     rateDivisor: rateDivisorFor(settings, hasRandomHead),
     maxServerRate: hasRandomHead ? 1 : maxServerRate,
-    maxRestarts: policy.restarts.includes(mode) ? maxRestarts : 0,
-    detectsCollapse: policy.checksMultiLabel || !settings.isMultiLabel,
+    maxRestarts: mode === 'rounds' ? 0 : maxRestarts,
+    // The thresholds of a collapse assume one label for each text.
+    detectsCollapse: !settings.isMultiLabel,
     divergence,
-    keepsBest: policy.keepsBest.includes(mode) && (mode !== 'train' || restarts !== null),
-    selectsOnStandIn: policy.selectsOnStandIn,
-    adaptsLength: policy.adaptsLength.includes(mode) && areEpochsOpen && !isLong,
+    keepsBest: mode !== 'train' || restarts !== null,
+    adaptsLength: mode === 'synchronous' && areEpochsOpen && !isLong,
   };
 }

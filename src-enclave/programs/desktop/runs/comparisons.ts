@@ -73,7 +73,7 @@ export function createComparisons({ runs, files, optionsFor, openDataset, expect
       // Planning writes nothing, so the comparison needs no id, and this folder is never created.
       const comparison = { id: '', basis: '', methods: [...methods], settings };
       const options = optionsFor(choiceFor(method, comparison), files.folder('planned'));
-      if (!('hospitals' in options)) throw new TypeError('a comparison consists of simulations');
+      if (options.command !== 'simulate') throw new TypeError('a comparison consists of simulations');
       return options;
     };
     return await planComparison(methods, optionsOfMethod, openDataset);

@@ -12,7 +12,7 @@ import type { Evaluation, Judgement } from '../../../ml/training/evaluation/eval
 import { foldsOf } from '../../../ml/training/evaluation/folds.ts';
 import { rowsIn } from '../../../ml/training/batching/window-steps.ts';
 import { trainCentralised, localTuning, tuningSettings } from '../centralised.ts';
-import type { PreparedRun } from '../prepare-run.ts';
+import type { PreparedRun } from '../prepare/prepared-run.ts';
 import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';

@@ -122,10 +122,10 @@ export async function* evaluate(
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
   const isOpen = isGenerative(dataset.task) && (sidecar === null || options.maxTokens !== null);
-  const truncatesEnd = sidecar !== null && sidecar.truncation === undefined;
+  const ofAdapter = sidecar && { truncation: sidecar.truncation };
   const reading = withSystem(
     isOpen
-      ? chooseReading({ ...options, readsWhole: true, truncatesEnd, thinking: sidecar?.thinking }, definition)
+      ? { ...chooseReading({ ...options, thinking: sidecar?.thinking }, definition), ...ofAdapter }
       : readingForInference({ sidecar, published, definition }, options.maxTokens),
     dataset.task,
     options.system ?? sidecar?.system,

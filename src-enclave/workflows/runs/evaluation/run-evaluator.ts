@@ -14,7 +14,7 @@ import {
 } from '../../../ml/training/evaluation/evaluation.ts';
 import type { Learned } from '../../../ml/training/head-first/learned.ts';
 import { scoreGeneration } from './score-generation.ts';
-import type { PreparedRun } from '../prepare-run.ts';
+import type { PreparedRun } from '../prepare/prepared-run.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 import { outcomeFor, type FineTuning } from '../../../common/schemas/results/kept-model.ts';

@@ -18,7 +18,7 @@ export function describedSidecar(
     adapter: 'lora',
     pooling: null,
     labels: form.fields.map(({ name }) => name),
-    ...chooseReading({ task: 'fields', form, maxTokens: null, readsWhole: true }, model),
+    ...chooseReading({ task: 'fields', form, maxTokens: null }, model),
     baseModelSha256: checkpoint.sha256(),
     masking: null,
   };

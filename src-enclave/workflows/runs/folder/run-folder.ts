@@ -12,7 +12,6 @@ import { asFailure, hasCode, type Failure, type Phrase } from '../../../common/b
 import { isLockFile, takeFolder, type FolderLock } from '../../../common/base/folder-lock.ts';
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
 import { planSchema, type RunEvent, type RunPlan } from '../../../common/schemas/results/run-events.ts';
-import { formerLettersFile, samples } from '../../../common/schemas/datasets/samples.ts';
 import { identifierCheckVersion } from '../../../data/identifiers/identifier-class.ts';
 import { renderReport } from '../../../reports/render-report.ts';
 import { readEvents } from '../../../reports/read-events.ts';
@@ -23,6 +22,7 @@ import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
 import { sealFolder } from '../../../common/base/sealed-folders.ts';
 import { failureFor, failureMessage, phrase, terminalOr } from '../../../common/i18n/failure-messages.ts';
 import { isPlainInRun } from '../../../security/storage/plain-files.ts';
+import { migrateRunOptions } from '../../../migrations/run.ts';
 
 const writing = (path: string): string => `writing the run folder ${path}`;
 
@@ -52,6 +52,13 @@ async function takeRun<T>(path: string, work: (lock: FolderLock) => Promise<T>):
 
 /** `isRemasked` is true if a newer version of the identifier check has redacted different words in the same file. */
 type ResumedRun = { readonly folder: RunFolder; readonly state: RunState; readonly isRemasked: boolean };
+
+/** What a run is about to resume with. `inputsSha256` is as in PreparedRun. */
+type Resumption = {
+  readonly plan: RunPlan;
+  readonly inputsSha256: string;
+  readonly hasRetiredRecipe?: boolean | undefined;
+};
 
 export class RunFolder {
   readonly path: string;
@@ -110,26 +117,21 @@ export class RunFolder {
   }
 
   /**
-   * Opens the folder of an earlier run at its last journalled state; `inputsSha256` is as in PreparedRun.
+   * Opens the folder of an earlier run at its last journalled state.
    * @throws Failure run-invalid, data-folder-in-use, no-permission, disk-full.
    */
-  static async resume(
-    path: string,
-    plan: RunPlan,
-    inputsSha256: string,
-    key: FolderKey | null = null,
-  ): Promise<ResumedRun> {
-    return await takeRun(path, async (lock) => await RunFolder.#resume(path, lock, plan, inputsSha256, key));
+  static async resume(path: string, resumption: Resumption, key: FolderKey | null = null): Promise<ResumedRun> {
+    return await takeRun(path, async (lock) => await RunFolder.#resume(path, lock, resumption, key));
   }
 
   static async #resume(
     path: string,
     lock: FolderLock,
-    plan: RunPlan,
-    inputsSha256: string,
+    resumption: Resumption,
     key: FolderKey | null,
   ): Promise<ResumedRun> {
-    const saved = await expectSamePlan(path, plan);
+    const { plan, inputsSha256 } = resumption;
+    const saved = await expectSamePlan(path, resumption);
     const entry = await (await openJournal(path, 'state')).read();
     const state = entry ? decodeRunState(entry.bytes, deltasOfRun(path)) : initialRunState(inputsSha256);
     const isRemasked = state.inputsSha256 !== inputsSha256;
@@ -217,15 +219,9 @@ function changed(path: string, what: Phrase): Failure {
 const hasOtherRedactionVersion = (saved: RunPlan, { data }: RunPlan): boolean =>
   data.masking !== undefined && !('dataset' in data.fields) && saved.data.masking?.version !== identifierCheckVersion;
 
-/**
- * Returns a canonical form of a plan for comparison. A plan of an earlier release that does not record its classification head is treated
- * like one that started with a new head.
- */
-function comparable({ adapter: { classifier, ...all }, ...plan }: RunPlan): string {
-  // Plans of earlier releases lack these fields. options.json already ensures that they do not change.
-  const { rslora: _rslora, biases: _biases, projection: _projection, ...adapter } = all;
-  const { masking: _masking, ...data } = plan.data;
-  return canonicalJson({ ...plan, data, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
+/** Returns a canonical form of a plan, without the version of the identifier check. */
+function comparable({ data: { masking: _masking, ...data }, ...plan }: RunPlan): string {
+  return canonicalJson({ ...plan, data });
 }
 
 /** @throws Failure run-invalid. */
@@ -239,7 +235,7 @@ export async function readRunPlan(path: string): Promise<RunPlan> {
 }
 
 /** Checks the plan against plan.json and returns the saved plan. Writes plan.json first if the run was stopped before it could. */
-async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
+async function expectSamePlan(path: string, { plan, hasRetiredRecipe }: Resumption): Promise<RunPlan> {
   const file = join(path, 'plan.json');
   if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
   const saved = await readRunPlan(path);
@@ -248,6 +244,8 @@ async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
     throw changed(path, phrase('changedDataFile', { name: saved.data.name }));
   if (canonicalJson(saved.data.leftOut ?? null) !== canonicalJson(plan.data.leftOut ?? null))
     throw failureFor('people-withdrawn', 'refusalsChanged', { path });
+  // Only the fingerprint of such a run's inputs must still hold.
+  if (hasRetiredRecipe && saved.adapter.trainableParameters === plan.adapter.trainableParameters) return saved;
   const { truncated } = (hasOtherRedactionVersion(saved, plan) ? saved : plan).data;
   if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
     throw changed(path, phrase('changedSplitOrVersion'));
@@ -272,46 +270,11 @@ export async function readRunOptions(
   } catch (error) {
     throw failureFor('run-invalid', 'runOptionsDamaged', { path }, { cause: asFailure(error, `reading ${file}`) });
   }
-  // Only a simulation has hospitals.
-  const made = 'hospitals' in options ? 'simulate' : 'train';
-  if (made !== command) throw failureFor('option-invalid', 'runOfOtherKind', { path, command: made });
-  // These defaults describe earlier releases, whose runs did not record these options. They used float32, no restarts and a new classifier,
-  // and split the data by row rather than by person. Their simulations trained in rounds with plain FedAvg.
-  const unsaid = {
-    restarts: null,
-    readsMean: false,
-    pooling: null,
-    frozenLayers: null,
-    // Release 0.4.0 did not record its reader, but it was the first to record `patientLevel`.
-    readerVersion: 'patientLevel' in options ? 2 : 1,
-    readsWhole: false,
-    headFirst: false,
-    linearStage: false,
-    keepsPeople: false,
-    hasFileDefaults: false,
-    patientLevel: false,
-    question: null,
-    maskStyle: 'padded',
-    masksOwnIdentifiers: false,
-    meanings: null,
-    arithmetic: 'float32',
-    ...(made === 'simulate' && { secureAggregation: false, channel: 'keystream', shielded: false }),
-    ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
-  };
-  // Only the plan names a sample's file. A run that stopped before saving its plan has not trained yet.
-  const isOfSample = (options['data'] ?? options['dataset'] ?? null) === null && existsSync(join(path, 'plan.json'));
-  const isOfFormerLetters = isOfSample && (await readRunPlan(path)).data.name === formerLettersFile;
-  return { ...unsaid, ...options, ...formerSampleOptions(options), ...(isOfFormerLetters && { isOfFormerLetters }) };
-}
-
-/** An old run that names no data at all used the former sample. Returns the options that resume it as a run on that sample's file. */
-function formerSampleOptions(options: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  if ('sample' in options || (options['data'] ?? options['dataset'] ?? null) !== null) return {};
-  // Simulations on that sample never had their epochs extended, so the number of epochs stays fixed.
-  const numbers = options['open'];
-  const fixed =
-    'hospitals' in options && Array.isArray(numbers) ? { open: numbers.filter((one) => one !== 'epochs') } : {};
-  return { isOfFormerSample: true, ...samples.pairs.columns, ...fixed };
+  const plan = existsSync(join(path, 'plan.json')) ? await readRunPlan(path) : null;
+  const migrated = migrateRunOptions(options, plan?.data.name ?? null);
+  if (migrated['command'] !== command)
+    throw failureFor('option-invalid', 'runOfOtherKind', { path, command: String(migrated['command']) });
+  return migrated;
 }
 
 /** Returns the path of the newest run in a folder of runs. @throws Failure run-missing. */

@@ -33,12 +33,6 @@ type Chosen = {
   readonly classes?: readonly string[];
   /** The token limit that the user chose, or null if they chose none. */
   readonly maxTokens: number | null;
-  /** False for runs of earlier releases, which truncated every text to a single sequence. */
-  readonly readsWhole: boolean;
-  /** True for runs of releases up to 0.3.0, which truncated a prompt at its end. */
-  readonly truncatesEnd?: boolean;
-  /** True for entity runs of releases up to 0.4.0, which record no `tagger`. */
-  readonly hasPlainTagger?: boolean;
   /** The memory available for one step, if training happens on another computer. */
   readonly stepBytes?: number;
   readonly system?: string | null | undefined;
@@ -107,7 +101,7 @@ export function windowFor(model: string, task: Task): number | null {
 
 /** @throws Failure option-invalid if the token limit exceeds the model's context length. */
 export function chooseReading(chosen: Chosen, model: Model): Reading {
-  const { task, model: name, classes = [], maxTokens, readsWhole, truncatesEnd, stepBytes } = chosen;
+  const { task, model: name, classes = [], maxTokens, stepBytes } = chosen;
   const { system, thinking, patientLevel, form } = chosen;
   const question = chosen.question?.trim();
   if (question === '' || (question?.length ?? 0) > maxQuestionLength)
@@ -120,11 +114,9 @@ export function chooseReading(chosen: Chosen, model: Model): Reading {
           whole: true,
           extractor: 'generative',
         }
-      : !readsWhole
-        ? { maxTokens: maxTokens ?? plainReading.maxTokens }
-        : window === null || isGenerative(task)
-          ? { maxTokens: maxTokens ?? maxGenerativeTokens(model, window, stepBytes), whole: true }
-          : forLabels(window, maxTokens, model);
+      : window === null || isGenerative(task)
+        ? { maxTokens: maxTokens ?? maxGenerativeTokens(model, window, stepBytes), whole: true }
+        : forLabels(window, maxTokens, model);
   expectRoom(model, reading);
   if (thinking === true && !supports(task, 'system-prompt'))
     throw failureFor('option-invalid', 'thinkingUnsupported', { task });
@@ -133,8 +125,8 @@ export function chooseReading(chosen: Chosen, model: Model): Reading {
       ...reading,
       ...(reading.window !== undefined &&
         readsStatements(name ?? '', task) && { statements: statementsFor(task, classes) }),
-      ...(reading.whole && responds(task) && !truncatesEnd && { truncation: 'middle' }),
-      ...(hasOffsets(task) && !chosen.hasPlainTagger && { tagger: 'window' }),
+      ...(reading.whole && responds(task) && { truncation: 'middle' }),
+      ...(hasOffsets(task) && { tagger: 'window' }),
       ...(thinking === true && { thinking }),
       ...(patientLevel === true && { patientLevel }),
       ...(question !== undefined && { question }),

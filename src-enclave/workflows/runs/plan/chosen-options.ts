@@ -34,8 +34,6 @@ export const movable: ReadonlySet<string> = new Set([
 
 type Options = SimulateOptions | TrainOptions;
 
-const commandOf = (options: Options) => ('hospitals' in options ? 'simulate' : 'train');
-
 /**
  * Returns the options to use. With --resume, the saved options apply wherever the user gave none.
  * @throws Failure option-invalid if the user changed an option that affects the results.
@@ -46,11 +44,11 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     return { options: drawn, resumed: null };
   }
   const path = await earlierFolder(options.resume);
-  const saved = await readRunOptions(path, commandOf(options));
+  const saved = await readRunOptions(path, options.command);
   const current: Readonly<Record<string, unknown>> = options;
   for (const name of options.given) {
     if (name === 'arithmetic' && current[name] === 'auto') continue;
-    // Released scripts may pass any --sample, because the resumed run's own data takes precedence.
+    // Any --sample is accepted, because the resumed run's own data takes precedence.
     if (name === 'sample') continue;
     // A run that started from a folded adapter saved its distilled encoder, even if --model named another built-in one.
     if (name === 'model' && isBuiltInModel(options.model) && isDistilledModel(saved[name])) continue;
@@ -76,8 +74,12 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   const { run: _run, again: _again, comparedOn: _comparedOn, ...same } = kept;
   // When a run is repeated after a withdrawal, `--from` names the retrained version of its starting adapter and overrides the saved path.
   const parent = options.from === null ? {} : { from: options.from };
+  // The stored batch size and rates of a retired recipe are final, and today's must not adapt them a second time.
+  const fixed = saved['hasRetiredRecipe'] === true && {
+    open: [saved['open']].flat().filter((name) => name === 'epochs'),
+  };
   return {
-    options: { ...options, ...same, ...parent, ...(!options.words && { words: false }) },
+    options: { ...options, ...same, ...fixed, ...parent, ...(!options.words && { words: false }) },
     resumed: null,
   };
 }
@@ -90,7 +92,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
 export async function startingOptions<T extends Options>(given: T): Promise<{ options: T; resumed: string | null }> {
   const { options, resumed } = await chosenOptions(given);
   if (resumed !== null) return { options, resumed };
-  const out = options.out ?? (await reserveRunFolder(commandOf(options)));
+  const out = options.out ?? (await reserveRunFolder(options.command));
   return { options: { ...options, out, run: options.run ?? newRunId(out) }, resumed };
 }
 
@@ -104,6 +106,11 @@ export async function earlierPlan({ resume, words }: Options): Promise<RunPlan |
   const path = await earlierFolder(resume);
   const plan = existsSync(join(path, 'plan.json')) ? await readRunPlan(path) : null;
   return plan && resume.kind === 'again' && !words ? withoutWordModels(plan) : plan;
+}
+
+/** Returns the plan whose recipe a run keeps. A run that repeats one with a retired recipe gets today's. */
+export async function planToKeep(options: Options): Promise<RunPlan | null> {
+  return options.resume.kind === 'again' && options.hasRetiredRecipe ? null : await earlierPlan(options);
 }
 
 /** Returns true if the run fits word models that it could do without. The linear extractor consists of nothing else. */

@@ -57,7 +57,7 @@ const letterWindows = 12;
 function recipePasses({ task, adapter, isLong, isHeadFirst, windows = letterWindows }: RunShape, rows: number): number {
   const given = defaultHyperparameters({ adapter: 'lora', task });
   const facts = isHeadFirst ? { counts: { rows, windows: rows * windows } } : null;
-  const plan = planTuning({ mode: 'train', tuningPolicy: currentTuningPolicy }, facts);
+  const plan = planTuning({ mode: 'train' }, facts);
   const numbers = trainingRecipe(given, {
     ...plan,
     rows,

@@ -8,7 +8,7 @@ import { planEpoch, planEvaluation } from '../../../ml/training/batching/batches
 import { labelledCount } from '../../../ml/training/batching/collate.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { Trainer } from '../../../ml/training/trainer.ts';
-import type { PreparedRun } from '../prepare-run.ts';
+import type { PreparedRun } from '../prepare/prepared-run.ts';
 import type { RunWarning } from './run-warnings.ts';
 import { timeStep } from '../../../federation/local/time-step.ts';
 import { sumOf } from '../../../common/base/sums.ts';

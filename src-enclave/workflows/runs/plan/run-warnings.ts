@@ -19,7 +19,7 @@ import { expectedWork, shapeOfPlan } from './expected-work.ts';
 import { longRunMessage } from './long-run.ts';
 import type { Computer } from '../compute/measure-pace.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
-import type { PreparedRun } from '../prepare-run.ts';
+import type { PreparedRun } from '../prepare/prepared-run.ts';
 import {
   markedStatements,
   type CheckedResponse,
@@ -200,3 +200,12 @@ function whatItShows(found: Finding): string | null {
 }
 
 export const remaskedWarning: RunWarning = { code: 'masked-anew', message: remarks['masked-anew'] };
+
+/** Returns the warnings for a run that continues with another recipe than it began with. */
+export function retiredRecipeWarnings(prepared: Parameters<typeof warningsOf>[0]): readonly RunWarning[] {
+  const code = prepared.plan.privacy ? 'recipe-retired-private' : 'recipe-retired';
+  return [
+    { code, message: renderMessage(sentence(`remarks.${code}`)) },
+    ...warningsOf(prepared).filter(({ note }) => note?.code === 'earlier-reading'),
+  ];
+}

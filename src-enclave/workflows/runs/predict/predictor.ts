@@ -56,7 +56,7 @@ type PredictorChoice = Pick<
 export function askedReading(task: Task, model: Parameters<typeof readingForInference>[0]): Reading {
   const { sidecar: trained, definition } = model;
   if (!isGenerative(task) || (trained !== null && trained.whole !== true)) return readingForInference(model);
-  const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
+  const { maxTokens } = chooseReading({ task, maxTokens: null }, definition);
   return readingOf({ ...trained, maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true });
 }
 

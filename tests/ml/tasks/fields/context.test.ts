@@ -4,8 +4,6 @@ import { expect, it } from 'vitest';
 import type { Field, FieldValue } from '../../../../src-enclave/common/schemas/tasks/fields/form.ts';
 import { formFiller } from '../../../../src-enclave/ml/training/fields/fill-form.ts';
 import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-site.ts';
-import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
-import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { newLetters, trainOnCase } from '../../../support/form-cases.ts';
 import { cacheAssertions } from '../../../support/cached-assertions.ts';
 
@@ -149,10 +147,10 @@ it('stores an assertion as usual only if five people have it', async () => {
   expect(await usualWith(5)).not.toEqual(await usualWith(0));
 });
 
-it('keeps the list of negations for an extractor that was fitted under earlier terms', async () => {
+it('keeps the list of negations for an extractor that has no usual assertions', async () => {
   const form = { fields: [diabetes] };
-  const site = new LinearSite({ form, classes: 1, isMultiLabel: true, train: rowsOf(plain) });
-  const fill = formFiller(form, (await site.run(fitExtractor(form, {}))).words);
+  const { usualAssertions: _none, ...head } = await fitAtSite(form, rowsOf(plain), {});
+  const fill = formFiller(form, head);
   expect(await fill('She has diabetes.')).toMatchObject([{ value: true }]);
   expect(await fill('Non-smoker with diabetes.')).toMatchObject([{ value: false }]);
 });

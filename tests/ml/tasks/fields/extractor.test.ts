@@ -9,8 +9,6 @@ import { linearExtractor } from '../../../../src-enclave/ml/training/fields/extr
 import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-site.ts';
 import { feature, Letter } from '../../../../src-enclave/ml/training/fields/letter.ts';
 import { filledTexts, surgeryForm } from '../../../support/filled-forms.ts';
-import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
-import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { herNote, noteOf } from '../../../support/model-reader.ts';
 import { cacheAssertions } from '../../../support/cached-assertions.ts';
 
@@ -81,36 +79,23 @@ it('keeps a word only if five people have it, and never a detected name', async 
 it.each([
   ['an option', { name: 'hiv', type: 'boolean' }, true, false],
   ['a stated number', { name: 'load', type: 'number', decimals: 0 }, 40, null],
-] as const)(
-  'learns no words from the only patient with %s, unless a study began earlier',
-  async (_, field, rare, usual) => {
-    const form: Form = { fields: [field] };
-    // Five people have each note, so the vocabulary does not depend on which one her six letters have.
-    const notes = [herNote, noteOf('other')];
-    const rowsWith = (note: string) =>
-      Array.from({ length: 16 }, (_row, row) => ({
-        ids: [row],
-        typeIds: [],
-        target: { kind: 'labels', labels: [] } as const,
-        person: `p${Math.min(10, row)}`,
-        filled: { text: `${row < 10 ? notes[row % 2] : note} 40`, values: [row < 10 ? usual : rare] },
-      }));
-    const asEarlier = async (note: string) =>
-      (
-        await new LinearSite({ form, classes: 1, isMultiLabel: true, train: rowsWith(note) }).run(
-          fitExtractor(form, {}),
-        )
-      ).words;
-    const [now, earlier] = [
-      await Promise.all(notes.map((note) => fitAtSite(form, rowsWith(note), {}))),
-      await Promise.all(notes.map(asEarlier)),
-    ];
-    expect(now[0]).toEqual(now[1]);
-    expect(earlier[0]).not.toEqual(earlier[1]);
-  },
-);
+] as const)('learns no words from the only patient with %s', async (_, field, rare, usual) => {
+  const form: Form = { fields: [field] };
+  // Five people have each note, so the vocabulary does not depend on which one her six letters have.
+  const notes = [herNote, noteOf('other')];
+  const rowsWith = (note: string) =>
+    Array.from({ length: 16 }, (_row, row) => ({
+      ids: [row],
+      typeIds: [],
+      target: { kind: 'labels', labels: [] } as const,
+      person: `p${Math.min(10, row)}`,
+      filled: { text: `${row < 10 ? notes[row % 2] : note} 40`, values: [row < 10 ? usual : rare] },
+    }));
+  const [hers, other] = await Promise.all(notes.map((note) => fitAtSite(form, rowsWith(note), {})));
+  expect(hers).toEqual(other);
+});
 
-it('gives no weight to the words of the only patient whose letters lack a cue, except in an older study', async () => {
+it('gives no weight to the words of the only patient whose letters lack a cue', async () => {
   const form: Form = { fields: [{ name: 'admitted', type: 'boolean' }] };
   const train = Array.from({ length: 86 }, (_, row) => {
     const [isHers, isAdmitted] = [row >= 80, row % 2 === 0];
@@ -128,8 +113,6 @@ it('gives no weight to the words of the only patient whose letters lack a cue, e
   const weighted = ({ terms, weight }: WordHead) =>
     words.filter((word) => (weight[2 * placeOf(terms, feature('word', word))] ?? 0) !== 0);
   expect(weighted(await fitAtSite(form, train, {}))).toEqual(['inpatient', 'discharged']);
-  const earlier = await new LinearSite({ form, classes: 1, isMultiLabel: true, train }).run(fitExtractor(form, {}));
-  expect(weighted(earlier.words)).toEqual(words);
 });
 
 it('counts right, missed and invented values, with the tolerance of a number', () => {

@@ -7,10 +7,8 @@ import type { Field, FieldValue, Form } from '../../../../src-enclave/common/sch
 import { sayReview } from '../../../../src-enclave/common/i18n/form-messages.ts';
 import { linearExtractor } from '../../../../src-enclave/ml/training/fields/extractor.ts';
 import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-site.ts';
-import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
 import { mergeWindows } from '../../../../src-enclave/ml/training/fields/generative.ts';
 import { Letter } from '../../../../src-enclave/ml/training/fields/letter.ts';
-import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { trainOnCase } from '../../../support/form-cases.ts';
 import { cacheAssertions } from '../../../support/cached-assertions.ts';
 
@@ -127,12 +125,8 @@ it('stores the profile with the extractor, and refuses an incomplete one', async
   expect(wordHeadOf(tensors, 1)).toBeNull();
 });
 
-it('sends no profile under earlier terms, whose extractor still fills forms', async () => {
-  const site = new LinearSite({ form, classes: 1, isMultiLabel: true, train: uniform });
-  await expect(site.run(fitExtractor(form, { countsProfile: true }))).rejects.toMatchObject({
-    code: 'message-invalid',
-  });
-  const { words } = await site.run(fitExtractor(form, {}));
+it('marks nothing for review with an extractor that has no profile', async () => {
+  const { profile: _none, ...words } = await fitAtSite(form, uniform, {});
   expect(linearExtractor(form, words)(new Letter('Dose 60 mg weekly.'))).toMatchObject([{ value: 60, review: null }]);
 });
 
