@@ -39,6 +39,33 @@ const layers: readonly (readonly string[])[] = [
   ['programs/desktop'],
 ];
 
+/**
+ * The files of src-enclave/migrations, each with the only files that may import it: those that open what it migrates. A migration has the
+ * layer of its first opener.
+ */
+export const openersOf: Readonly<Record<string, readonly string[]>> = {
+  'adapter.ts': ['ml/model/adapters/adapter-files.ts', 'workflows/runs/folder/stored-run.ts'],
+  'consent-reading.ts': ['data/registry/consent-sources/kept-consent.ts'],
+  'dataset-readers.ts': ['data/registry/dataset-view.ts', 'data/registry/stored-rows.ts'],
+  'dataset-split.ts': ['data/registry/dataset-view.ts', 'programs/desktop/papers/paper-service.ts'],
+  'failure.ts': ['common/schemas/results/unfit-model.ts', 'programs/desktop/runs/run-files.ts'],
+  'predicted-spans.ts': ['data/registry/table/row-reasons.ts'],
+  'recipe.ts': [
+    'common/schemas/study/term-rows.ts',
+    'reports/paper/facts-of-run.ts',
+    'reports/paper/facts-of-study.ts',
+  ],
+  'run.ts': ['workflows/runs/folder/run-folder.ts'],
+  'terms.ts': ['federation/server/study-server.ts', 'programs/hospital/hospital-enclave.ts'],
+  'vault.ts': ['security/storage/vault-database.ts'],
+};
+
+/** Returns the openers of a migration, or undefined for any other file. */
+function openersAt(path: string): readonly string[] | undefined {
+  if (posix.dirname(path) !== 'src-enclave/migrations') return undefined;
+  return (openersOf[posix.basename(path)] ?? []).map((opener) => `src-enclave/${opener}`);
+}
+
 /** Every folder that has a layer. Folders with the same `set` may import each other. */
 export const layeredFolders = layers.flatMap((layer, height) =>
   layer.flatMap((set) => {
@@ -52,9 +79,10 @@ const placeOf = (path: string) => layeredFolders.find(({ folder }) => path.start
 
 /**
  * Returns why a file may not import a module, or `undefined` if it may.
- * @param file The importing file, relative to the repository's root and with forward slashes.
+ * @param importer The importing file, relative to the repository's root and with forward slashes.
  */
-export function refusalOfImport(file: string, specifier: string): string | undefined {
+export function refusalOfImport(importer: string, specifier: string): string | undefined {
+  const file = openersAt(importer)?.[0] ?? importer;
   if (!specifier.startsWith('.')) {
     if (specifier !== 'electron' && !isBuiltin(specifier)) return undefined;
     if (file.startsWith('src-renderer/'))
@@ -63,7 +91,9 @@ export function refusalOfImport(file: string, specifier: string): string | undef
       ? 'This folder runs on any platform. Take time, randomness, files and sockets as arguments.'
       : undefined;
   }
-  const target = posix.join(posix.dirname(file), specifier);
+  const target = posix.join(posix.dirname(importer), specifier);
+  if (openersAt(target)?.includes(importer) === false)
+    return 'Only the files that open stored things may import a migration (build/layers.ts). The rest knows one format.';
   if (file.startsWith('src-renderer/'))
     return /^src-(enclave\/|main\/(?!contract\/))/.test(target)
       ? 'The renderer imports only src-main/contract from the other processes.'

@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, resolve, sep } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { layeredFolders, refusalOfImport } from '../../build/layers.ts';
+import { layeredFolders, openersOf, refusalOfImport } from '../../build/layers.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const groups = ['common', 'security', 'data', 'ml', 'federation', 'reports', 'workflows', 'programs'];
-const folders = layeredFolders.map(({ folder }) => folder).filter((folder) => folder !== 'cli');
+const folders = layeredFolders.map(({ folder }) => folder);
 const groupOf = (folder: string): number => groups.indexOf(folder.split('/')[0] ?? '');
 const mayImport = (from: string, to: string): boolean =>
   refusalOfImport(`${from}/deep/probe.ts`, posix.join(posix.relative(`${from}/deep`, to), 'thing.ts')) === undefined;
@@ -41,6 +41,21 @@ it.each([
   ['src-renderer/features', 'src-enclave/common/base', false],
 ])('%s may import %s: %s', (from, to, isAllowed) => {
   expect(mayImport(from, to)).toBe(isAllowed);
+});
+
+it('only its openers may import a migration, which has the layer of the first', () => {
+  const opener = 'src-enclave/security/storage/vault-database.ts';
+  expect(refusalOfImport(opener, '../../migrations/vault.ts')).toBeUndefined();
+  expect(refusalOfImport(opener, '../../migrations/run.ts')).toContain('open stored things');
+  expect(refusalOfImport('src-enclave/ml/training/trainer.ts', '../../migrations/vault.ts')).toContain(
+    'open stored things',
+  );
+  expect(refusalOfImport('src-enclave/migrations/vault.ts', '../ml/training/trainer.ts')).toContain('may not import');
+  expect(
+    Object.values(openersOf)
+      .flat()
+      .filter((file) => !existsSync(`src-enclave/${file}`)),
+  ).toEqual([]);
 });
 
 it.each(['node:fs', 'fs/promises', 'electron'])('platform-free folders may not import %s', (module) => {

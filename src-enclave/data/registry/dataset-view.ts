@@ -4,9 +4,9 @@ import type { DatasetEntry } from '../../common/schemas/datasets/data-view.ts';
 import type { DatasetView } from '../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
-import { misreadingsOf } from './misreadings.ts';
+import { misreadingsOf } from '../../migrations/dataset-readers.ts';
 import { nullIfUnreadable } from './row-marks.ts';
-import { withCheckedSplit } from './checked-split.ts';
+import { withCheckedSplit } from '../../migrations/dataset-split.ts';
 import { consentCounts } from './consent/consent-counts.ts';
 import { countInUse, labellingInUse, remainingRowsOf, reviewedInUse, statisticsInUse } from './rows-in-use.ts';
 

@@ -20,7 +20,7 @@ import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
 import { specOf, hasTarget } from '../../common/schemas/tasks/index.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { readSealedWithFileKey } from '../../security/storage/sealed-stream.ts';
-import { misreadWarning } from './misreadings.ts';
+import { misreadWarning } from '../../migrations/dataset-readers.ts';
 
 /** A stored row with its position in the version. */
 export type PooledRow = DatasetRow & { readonly row: number };

@@ -38,7 +38,7 @@ import { openHospital } from './open-hospital.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
 import type { ImportSession } from './import-session.ts';
-import { restoreAfterImport } from '../../data/registry/earlier/restore-values.ts';
+import { restoreAfterImport } from '../../data/registry/versions/restore-values.ts';
 import { describeWithdrawal } from './withdrawal-messages.ts';
 import { describeRestored } from './restore-command.ts';
 import { asksSameQuestion, modelUse } from '../../data/registry/table/model-in-use.ts';

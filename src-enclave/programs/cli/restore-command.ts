@@ -3,7 +3,7 @@
 import { Failure } from '../../common/base/failure.ts';
 import { messageFor } from '../../common/i18n/sentence.ts';
 import type { EarlierValues } from '../../common/schemas/datasets/earlier-values.ts';
-import { restoreValues } from '../../data/registry/earlier/restore-values.ts';
+import { restoreValues } from '../../data/registry/versions/restore-values.ts';
 import { formatCount } from '../../reports/format.ts';
 import { exitCodes, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';

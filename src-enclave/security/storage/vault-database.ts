@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { hasCode } from '../../common/base/failure.ts';
 import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { databaseGuard } from './database-failure.ts';
-import { migrations, type Migration } from './migrations.ts';
+import { migrations, type Migration } from '../../migrations/vault.ts';
 
 type Value = string | number | bigint | Uint8Array | null;
 

@@ -8,7 +8,7 @@ import { findIdentifiers } from '../../../src-enclave/data/identifiers/find-iden
 import { maskWithEdits } from '../../../src-enclave/data/identifiers/redact-text.ts';
 import type { ImportAnswers } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
 import { outcomeOf, statedIn } from '../../../src-enclave/common/schemas/tasks/fields/index.ts';
-import { misreadingsOf } from '../../../src-enclave/data/registry/misreadings.ts';
+import { misreadingsOf } from '../../../src-enclave/migrations/dataset-readers.ts';
 import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
 import { exportTable } from '../../../src-enclave/workflows/runs/table/export-table.ts';
 import { importFile, maskAll, openStewardData, questionAnswers } from '../../support/steward.ts';

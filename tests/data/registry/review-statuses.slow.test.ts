@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { expect, it } from 'vitest';
 import { noLabelFilter } from '../../../src-enclave/common/schemas/datasets/label-review.ts';
-import { earlierValues, restoreValues } from '../../../src-enclave/data/registry/earlier/restore-values.ts';
+import { earlierValues, restoreValues } from '../../../src-enclave/data/registry/versions/restore-values.ts';
 import { GivenLabels } from '../../../src-enclave/data/registry/given-labels.ts';
 import { LabelList, listed } from '../../../src-enclave/data/registry/label-list.ts';
 import { cellsSchema } from '../../../src-enclave/data/registry/row-values.ts';

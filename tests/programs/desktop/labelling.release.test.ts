@@ -14,7 +14,7 @@ import type { HospitalData } from '../../../src-enclave/data/registry/hospital-d
 import { cardToLabel, keepLabels } from '../../../src-enclave/data/registry/labelled-versions.ts';
 import { copyDescription, descriptionOf } from '../../../src-enclave/data/registry/labelling-descriptions.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
-import { migrations } from '../../../src-enclave/security/storage/migrations.ts';
+import { migrations } from '../../../src-enclave/migrations/vault.ts';
 import { openVaultDatabase } from '../../../src-enclave/security/storage/vault-database.ts';
 import {
   importFile,

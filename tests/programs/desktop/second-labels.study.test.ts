@@ -13,7 +13,7 @@ import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-t
 import { LabelList } from '../../../src-enclave/data/registry/label-list.ts';
 import { datasetAgreement, SecondLabels } from '../../../src-enclave/data/registry/second-labels.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
-import { migrations } from '../../../src-enclave/security/storage/migrations.ts';
+import { migrations } from '../../../src-enclave/migrations/vault.ts';
 import { openVaultDatabase } from '../../../src-enclave/security/storage/vault-database.ts';
 import { openVault } from '../../../src-enclave/security/storage/vault.ts';
 import { labelledService, serviceIn } from '../../support/label-service.ts';

@@ -2,7 +2,7 @@
 
 import { recordOfFailure } from '../../../src-enclave/common/base/failure.ts';
 import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
-import { misreadingsOf } from '../../../src-enclave/data/registry/misreadings.ts';
+import { misreadingsOf } from '../../../src-enclave/migrations/dataset-readers.ts';
 import type { DatasetCard, FindingsPage, ImportAnswers } from '../../../src-main/contract/index.ts';
 import { pictureNowMs, type Scenario } from './app-double.ts';
 import {

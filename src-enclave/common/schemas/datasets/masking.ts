@@ -42,14 +42,3 @@ export function maskingOfReport({ version, classes }: CheckReport): Masking {
     actions: Object.fromEntries(actions),
   };
 }
-
-const earlierOptionsSchema = z.looseObject({ maskIdentifiers: z.boolean().optional(), dataset: z.string().nullish() });
-
-/**
- * Infers the redaction settings of an older run that did not record them, or returns null if it redacted nothing. A registered dataset is
- * always redacted.
- */
-export function maskingOfEarlierRun(options: unknown): Masking | null {
-  const { maskIdentifiers, dataset } = earlierOptionsSchema.safeParse(options).data ?? {};
-  return maskIdentifiers === true || typeof dataset === 'string' ? { style: 'padded' } : null;
-}

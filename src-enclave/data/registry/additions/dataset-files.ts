@@ -6,7 +6,7 @@ import { sha256OfJson } from '../../../common/base/digest.ts';
 import { type DatasetFile, datasetFileSchema } from '../../../common/schemas/datasets/additions.ts';
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import { rowsOf } from '../card-facts.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import type { PooledRow } from '../stored-rows.ts';
 import { removedFiles } from './letter-states.ts';
 import { lineageOf } from './table-lineage.ts';

@@ -9,7 +9,7 @@ import type { RegisterRequest } from '../consent/register-request.ts';
 import type { Draft } from '../import-draft.ts';
 import type { RowFilters, UncheckedRow } from '../../import/read-source.ts';
 import type { StagedRow } from '../../import/staging.ts';
-import { tableVersions } from '../earlier/earlier-imports.ts';
+import { tableVersions } from '../versions/earlier-imports.ts';
 import type { Registry } from '../affected-runs.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
 import { isRedactionOf } from '../same-letter.ts';

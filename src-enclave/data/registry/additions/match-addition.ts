@@ -10,7 +10,7 @@ import type { IncomingRow } from './read-addition.ts';
 import type { PooledRow } from '../labelled-versions.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../../common/base/group-by.ts';
-import { patientColumnOf } from '../earlier/earlier-imports.ts';
+import { patientColumnOf } from '../versions/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import {

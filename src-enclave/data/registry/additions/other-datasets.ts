@@ -5,7 +5,7 @@ import type { AdditionSummary } from '../../../common/schemas/datasets/additions
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { groupBy } from '../../../common/base/group-by.ts';
 import type { Registry } from '../affected-runs.ts';
-import { tableVersions } from '../earlier/earlier-imports.ts';
+import { tableVersions } from '../versions/earlier-imports.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
 import { isDistinctive, isSimilar, textKey } from '../same-letter.ts';
 import type { PooledRow } from '../stored-rows.ts';

@@ -9,7 +9,7 @@ import { defaultMasked } from '../../identifiers/default-redaction.ts';
 import { sha256OfSource } from '../../readers/source-digest.ts';
 import { planChange } from '../consent/plan-change.ts';
 import type { RegisterRequest, RowPatient } from '../consent/register-request.ts';
-import { changeMark, patientColumnOf } from '../earlier/earlier-imports.ts';
+import { changeMark, patientColumnOf } from '../versions/earlier-imports.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
 import { type Contribution, fileIdFor, filesOf } from './dataset-files.ts';

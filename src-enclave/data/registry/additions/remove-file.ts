@@ -16,7 +16,7 @@ import { planChange } from '../consent/plan-change.ts';
 import { ownHashes } from '../consent/row-gate.ts';
 import { enteredLabels } from '../consent/withheld-values.ts';
 import { keptConsent } from '../consent-sources/kept-consent.ts';
-import { changeMark } from '../earlier/earlier-imports.ts';
+import { changeMark } from '../versions/earlier-imports.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
 import { isUsable, otherQuestions } from '../questions/other-questions.ts';

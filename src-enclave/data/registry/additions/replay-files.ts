@@ -5,7 +5,7 @@ import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
 import { hasOffsets } from '../../../common/schemas/tasks/index.ts';
 import { rowsOf } from '../card-facts.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import { textKey } from '../same-letter.ts';
 import type { PooledRow } from '../stored-rows.ts';
 import { type Contribution, type ListedFile, recordedContributions } from './dataset-files.ts';

@@ -12,7 +12,7 @@ import { putRowValues } from '../row-values.ts';
 import { recordFile } from './dataset-files.ts';
 import { expectConfirmedReading } from '../consent-sources/addition-consent.ts';
 import { keepNotConsent } from './import-choices.ts';
-import { changeMark } from '../earlier/earlier-imports.ts';
+import { changeMark } from '../versions/earlier-imports.ts';
 import type { AdditionPlan, QuestionPlan } from './plan-addition.ts';
 import { expectUnchanged, storeEdit } from './store-edit.ts';
 

@@ -13,7 +13,7 @@ import { storeItems } from '../consent/register-store.ts';
 import { returnOf } from '../consent/removals.ts';
 import { RowGate } from '../consent/row-gate.ts';
 import { releaseValues, withholdValues } from '../consent/withheld-values.ts';
-import { changeMark } from '../earlier/earlier-imports.ts';
+import { changeMark } from '../versions/earlier-imports.ts';
 import type { Change } from '../history/changes.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';

@@ -4,7 +4,7 @@
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import { parts } from '../../import/arrange-rows.ts';
 import { ContentTally } from '../../import/content-tally.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import { missedWords, redactorOf } from '../questions/missed-words.ts';
 import { textKey } from '../same-letter.ts';
 import type { PooledRow } from '../stored-rows.ts';

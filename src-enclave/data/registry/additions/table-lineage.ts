@@ -10,7 +10,7 @@ import {
 import { rowsOf } from '../card-facts.ts';
 import { readableMarks } from '../consent/known-patients.ts';
 import type { RegisterRequest } from '../consent/register-request.ts';
-import { type Store, tableVersions } from '../earlier/earlier-imports.ts';
+import { type Store, tableVersions } from '../versions/earlier-imports.ts';
 import { type RowMark, nullIfUnreadable } from '../row-marks.ts';
 import type { LetterVersions } from './letter-versions.ts';
 

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { consentReadingSchema } from '../../../common/schemas/datasets/consent-reading.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
-import { withoutGuesses } from './stored-guesses.ts';
+import { withoutGuesses } from '../../../migrations/consent-reading.ts';
 
 export const keptConsentSchema = z.object({
   reading: consentReadingSchema.default({}),

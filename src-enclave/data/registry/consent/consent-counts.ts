@@ -2,7 +2,7 @@
 
 import { type DatasetCard, hasPatientIds } from '../../../common/schemas/datasets/dataset.ts';
 import type { ConsentCounts } from '../../../common/schemas/datasets/patient-consent.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import { readableMarks } from './known-patients.ts';
 import type { Entry } from './register-content.ts';
 import { ownHashes, type Patient, type RowGate } from './row-gate.ts';

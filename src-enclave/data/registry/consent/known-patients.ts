@@ -9,7 +9,7 @@ import {
 } from '../../../common/schemas/datasets/dataset.ts';
 import { normalisedKey } from '../../../security/storage/person-key.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
-import { type Store, tableVersions } from '../earlier/earlier-imports.ts';
+import { type Store, tableVersions } from '../versions/earlier-imports.ts';
 import { SpellingHashes, paddedWidthOf } from '../key-spellings.ts';
 import { type RowMark, nullIfUnreadable } from '../row-marks.ts';
 import type { FilePatient } from './register-request.ts';

@@ -4,7 +4,7 @@ import { groupBy } from '../../../common/base/group-by.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { LetterPlaces } from '../../../common/schemas/datasets/patient-consent.ts';
 import { fileOfRow, filesOf, sourceRowOf } from '../additions/dataset-files.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
 import type { KnownPatients } from './known-patients.ts';
 import type { Patient } from './row-gate.ts';

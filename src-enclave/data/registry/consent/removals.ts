@@ -1,7 +1,7 @@
 // Turns the positions of letters that leave into the register's items.
 
 import { type DatasetCard, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import type { RowMark } from '../row-marks.ts';
 import { readableMarks } from './known-patients.ts';
 import { layoutOf, type Removal } from './register-content.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { consentShareOf, runConsentSchema, type RunConsent } from '../../../common/schemas/datasets/consent-share.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import { consentCounts } from './consent-counts.ts';
 
 type Use = { readonly run: string; readonly dataset: string; readonly version: number };

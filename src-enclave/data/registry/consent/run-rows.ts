@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import { Register } from './register.ts';
 import { RowGate } from './row-gate.ts';
 import { storedEntries } from '../history/stored-history.ts';

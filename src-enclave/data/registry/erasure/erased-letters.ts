@@ -9,7 +9,7 @@ import { readableMarks } from '../consent/known-patients.ts';
 import type { ErasedLetter } from '../consent/register-content.ts';
 import { ownHashes } from '../consent/row-gate.ts';
 import { deletedRecordIds, recordIdHash, withheldCells } from '../consent/withheld-values.ts';
-import { patientColumnOf, tableVersions } from '../earlier/earlier-imports.ts';
+import { patientColumnOf, tableVersions } from '../versions/earlier-imports.ts';
 import { textMark } from '../row-marks.ts';
 import { rowValues } from '../row-values.ts';
 import { anyPlaceholder, isRedactionOf } from '../same-letter.ts';

@@ -2,7 +2,7 @@
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { fileOfRow, filesOf, sourceRowOf } from '../additions/dataset-files.ts';
-import { type Store, tableVersions } from '../earlier/earlier-imports.ts';
+import { type Store, tableVersions } from '../versions/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 
 /** `file` is a name or a number, as in the list of the dataset's files. Null matches any letter. */

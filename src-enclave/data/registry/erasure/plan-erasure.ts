@@ -12,7 +12,7 @@ import { planChange } from '../consent/plan-change.ts';
 import { type ErasedLetter, type Removal, layoutOf } from '../consent/register-content.ts';
 import type { RegisterRequest } from '../consent/register-request.ts';
 import { ownHashes } from '../consent/row-gate.ts';
-import { tableVersions } from '../earlier/earlier-imports.ts';
+import { tableVersions } from '../versions/earlier-imports.ts';
 import { PeopleSearch } from '../find-people.ts';
 import { otherQuestions } from '../questions/other-questions.ts';
 import type { RowMark } from '../row-marks.ts';

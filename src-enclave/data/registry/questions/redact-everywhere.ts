@@ -11,7 +11,7 @@ import { type EditPlan, storeEdit } from '../additions/store-edit.ts';
 import { completeEdit } from '../additions/table-edit.ts';
 import { lineageOf, removalsOf, removedRowsOf } from '../additions/table-lineage.ts';
 import { planChange } from '../consent/plan-change.ts';
-import { changeMark, tableVersions } from '../earlier/earlier-imports.ts';
+import { changeMark, tableVersions } from '../versions/earlier-imports.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
 import { keepMissedWords, missedWords, pendingRows, redactorOf, setPendingRows } from './missed-words.ts';

@@ -21,7 +21,7 @@ import type { PooledRow } from '../labelled-versions.ts';
 import { rowValues } from '../row-values.ts';
 import { identifyingIdsNote } from './identifying-ids.ts';
 import { modelUse } from './model-in-use.ts';
-import { expectWithdrawalsApply, tableVersions } from '../earlier/earlier-imports.ts';
+import { expectWithdrawalsApply, tableVersions } from '../versions/earlier-imports.ts';
 import { refusalOfTextExport, requireLocalUse } from '../permission.ts';
 import { overruledRows } from './row-history.ts';
 import { labelNamesOf } from './store-labels.ts';

@@ -10,7 +10,7 @@ import {
 import { GivenLabels, hasNewLabels, labelsSha256 } from '../given-labels.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
-import { changeMark } from '../earlier/earlier-imports.ts';
+import { changeMark } from '../versions/earlier-imports.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { keepForms } from '../reviewed-forms.ts';
 import { keepLabels, registerVersion } from '../labelled-versions.ts';

@@ -7,7 +7,7 @@ import type { TableModel } from '../../../common/schemas/datasets/dataset-table.
 import { importedVersionOf, type DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { hasFields } from '../../../common/schemas/tasks/index.ts';
 import { findColumn } from '../../readers/column-names.ts';
-import type { Store } from '../earlier/earlier-imports.ts';
+import type { Store } from '../versions/earlier-imports.ts';
 import { tableModelOf } from './stored-predictions.ts';
 
 type Registry = Pick<Store, 'datasets'>;

@@ -3,7 +3,7 @@
 
 import { type DatasetCard, type DatasetRow, importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { HospitalData } from '../hospital-data.ts';
-import { patientColumnOf } from '../earlier/earlier-imports.ts';
+import { patientColumnOf } from '../versions/earlier-imports.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
 import { textMark } from '../row-marks.ts';
 

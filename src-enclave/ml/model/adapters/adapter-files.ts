@@ -9,7 +9,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { asFailure, Failure, orFail } from '../../../common/base/failure.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import { maskingOfEarlierRun, maskingSchema } from '../../../common/schemas/datasets/masking.ts';
+import { maskingSchema, type MaskStyle } from '../../../common/schemas/datasets/masking.ts';
 import { provenanceSchema } from '../../../common/schemas/results/provenance.ts';
 import { readingFields, type Reading } from '../../../common/options/reading.ts';
 import type { ModelConfig } from '../config.ts';
@@ -32,6 +32,7 @@ import { requiredSchema, sidecarVersions, type SidecarKey } from './sidecar-vers
 import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { writeMemorisation } from './memorisation-file.ts';
 import { writeUnusableMark } from './unusable-mark.ts';
+import { maskingOfRunOptions, unrecordedMaskStyle } from '../../../migrations/adapter.ts';
 
 const maxJsonBytes = 16_000_000;
 const frozenEnding = '.base_layer.weight';
@@ -263,10 +264,14 @@ export function readSidecar(folder: string): AdapterSidecar | null {
       setting: setting.slice(0, 60),
     });
   if (parsed.data.masking !== undefined) return parsed.data;
-  // An older adapter does not record its redaction. If it is still in its run folder, read that from the run's options.
   const masking =
-    basename(folder) === 'adapter' ? maskingOfEarlierRun(readJson(join(folder, '..'), 'options.json')) : null;
+    basename(folder) === 'adapter' ? maskingOfRunOptions(readJson(join(folder, '..'), 'options.json')) : null;
   return masking === null ? parsed.data : { ...parsed.data, masking };
+}
+
+/** Returns the style of placeholders that new texts get if they are redacted for an adapter, or for a base model (null). */
+export function maskStyleFor(sidecar: ReturnType<typeof readSidecar>): MaskStyle {
+  return sidecar !== null && sidecar.masking === undefined ? unrecordedMaskStyle : (sidecar?.masking?.style ?? 'words');
 }
 
 /** Reads an adapter's files as they were before any folding. */

@@ -48,7 +48,7 @@ import { measuredRecall } from './measured-recall.ts';
 import { saveRecoverySheet } from './recovery-sheet.ts';
 import { signOffHandlers } from './sign-off.ts';
 import { withdrawalHandlers } from './withdrawals.ts';
-import { restoreAfterImport } from '../../../data/registry/earlier/restore-values.ts';
+import { restoreAfterImport } from '../../../data/registry/versions/restore-values.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
 import { DatasetTable } from '../../../data/registry/table/dataset-table.ts';
 import { TableView } from './table-view.ts';

@@ -14,7 +14,7 @@ import { exportTable } from '../../../workflows/runs/table/export-table.ts';
 import type { DataVault } from './data-vault.ts';
 import { TableView } from './table-view.ts';
 import { LabelReview, type ReviewOptions } from './label-review.ts';
-import { earlierValues, restoreValues } from '../../../data/registry/earlier/restore-values.ts';
+import { earlierValues, restoreValues } from '../../../data/registry/versions/restore-values.ts';
 import { namesListPath } from '../../../common/schemas/datasets/consent-reading.ts';
 import { type AdditionPlan, planAddition } from '../../../data/registry/additions/plan-addition.ts';
 import type { Detectors } from '../../../workflows/runs/word-detectors.ts';

@@ -38,7 +38,7 @@ import { studyFolder } from '../../../workflows/runs/study-folder.ts';
 import type { StudyService } from '../studies/study-service.ts';
 import { approvalsOf } from './approvals.ts';
 import { readTexts, writeTexts } from './stored-texts.ts';
-import { withCheckedSplit } from '../../../data/registry/checked-split.ts';
+import { withCheckedSplit } from '../../../migrations/dataset-split.ts';
 import { consentOfRun } from '../../../data/registry/consent/run-consent.ts';
 import { modelIdOf } from '../../../data/registry/table/model-in-use.ts';
 import { sampleConsentOf } from '../../../common/schemas/datasets/consent-share.ts';

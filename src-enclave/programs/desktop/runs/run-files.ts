@@ -18,7 +18,6 @@ import {
   runIdSchema,
   runNameSchema,
   runSummarySchema,
-  type FailureRecord,
 } from '../../../common/schemas/results/run-record.ts';
 import {
   keptTestRunSchema,
@@ -27,6 +26,7 @@ import {
 } from '../../../common/schemas/results/test-run.ts';
 import { readEvents } from '../../../reports/read-events.ts';
 import { appFiles } from '../../../workflows/runs/folder/run-folder.ts';
+import { withWithdrawal } from '../../../migrations/failure.ts';
 
 const runFactsSchema = runSummarySchema.omit({
   trial: true,
@@ -59,12 +59,6 @@ const runChoiceSchema = z.union([
 ]);
 export type RunChoice = z.infer<typeof runChoiceSchema>;
 
-/** Older versions named the withdrawal that ended a run only in the failure's message, so it is parsed from there. */
-const storedFailureSchema = failureSchema.transform((failure): FailureRecord => {
-  const [, withdrawal] = /^This ended here: people were taken out of .* \((WC-\d+)\)/.exec(failure.detail) ?? [];
-  return withdrawal === undefined ? failure : { ...failure, withdrawal };
-});
-
 const storedRunSchema = z.object({
   schema: z.literal(1),
   createdAtMs: z.number(),
@@ -73,7 +67,7 @@ const storedRunSchema = z.object({
   choice: runChoiceSchema,
   /** The state that the user last asked for. */
   wanted: z.enum(['run', 'pause', 'stop']),
-  failure: storedFailureSchema.nullable(),
+  failure: failureSchema.transform(withWithdrawal).nullable(),
   finishedAtMs: z.number().nullable(),
   /** The working time, summed over the starts that ended normally. */
   seconds: z.number(),

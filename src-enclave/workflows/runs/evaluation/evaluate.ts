@@ -35,6 +35,7 @@ import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import { versionWithoutOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
 import { chosenDecoding } from '../../../common/options/decoding.ts';
+import { maskStyleFor } from '../../../ml/model/adapters/adapter-files.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -96,7 +97,7 @@ export async function* evaluate(
         form: sidecar?.form,
         patientLevel: sidecar?.patientLevel,
         splitsByHash: sidecar?.splitsByHash,
-        maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,
+        maskStyle: maskStyleFor(sidecar),
         masksOwnIdentifiers: sidecar?.masking?.version !== versionWithoutOwnIdentifiers,
       },
       'evaluate',

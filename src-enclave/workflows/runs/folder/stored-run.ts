@@ -16,7 +16,7 @@ import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { trainedDecoding } from '../../../common/options/decoding.ts';
-import { maskingOfEarlierRun } from '../../../common/schemas/datasets/masking.ts';
+import { maskingOfRunOptions } from '../../../migrations/adapter.ts';
 import { planSchema, type RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
 import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
@@ -58,7 +58,7 @@ async function readPlan(folder: string): Promise<RunPlan> {
 function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
   return failureWith(
     'run-nothing-to-export',
-    'hospitals' in given ? phrase('noAdapterBeforeRound') : phrase('noAdapterBeforeEnd'),
+    given.command === 'simulate' ? phrase('noAdapterBeforeRound') : phrase('noAdapterBeforeEnd'),
   );
 }
 
@@ -74,7 +74,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
   if (state === null || (round === 0 && !state.isFinished)) throw nothingToExport(given);
   const saved = await readPlan(folder);
   const { options } = await chosenOptions(given);
-  const masking = saved.data.masking ?? maskingOfEarlierRun(options);
+  const masking = saved.data.masking ?? maskingOfRunOptions(options);
   const plan = masking === null ? saved : { ...saved, data: { ...saved.data, masking } };
   const checkpoint = forQuestion(await openNamedModel(options.storeRoot, options.model, options.weights), options);
   let executor: Executor | null = null;

@@ -25,6 +25,7 @@ import { maskingFor } from '../../../common/schemas/tasks/fields/form.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import { chosenDecoding } from '../../../common/options/decoding.ts';
 import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
+import { maskStyleFor } from '../../../ml/model/adapters/adapter-files.ts';
 
 export type Predictor = TrainedModel & {
   /** How input texts are redacted. Null if they are not, because the model was trained on unredacted texts. */
@@ -66,8 +67,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
   try {
     const { head, layout } = definition;
     const classes = classesOf(head);
-    // Earlier releases, which did not record their redaction settings, used the `padded` style.
-    const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
+    const style = maskStyleFor(sidecar);
     const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');
     if (choice.maxNewTokens && !isGenerative(task)) throw failureFor('option-invalid', 'responseLimitUnused');
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));

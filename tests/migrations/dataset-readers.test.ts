@@ -1,8 +1,8 @@
 // A dataset that faulty readers have read says what may be wrong in it, by the kind of its source.
 
 import { expect, it } from 'vitest';
-import { readersVersion } from '../../../src-enclave/common/schemas/datasets/dataset.ts';
-import { misreadWarning, misreadingsOf } from '../../../src-enclave/data/registry/misreadings.ts';
+import { readersVersion } from '../../src-enclave/common/schemas/datasets/dataset.ts';
+import { misreadWarning, misreadingsOf } from '../../src-enclave/migrations/dataset-readers.ts';
 
 const source = { fileName: 'letters', encoding: null, sizeBytes: 1, rows: 1, rowErrors: 0 };
 const card = { task: 'classification' as const, labels: ['no', 'yes'] };

@@ -1,8 +1,8 @@
 // Gives the offsets of the spans that a model predicted for a row, so that a person can start from them.
 
-import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
-import type { Span } from '../../../common/schemas/tasks/spans/offsets.ts';
-import { spansValue } from './table-values.ts';
+import type { DatasetCard } from '../common/schemas/datasets/dataset.ts';
+import type { Span } from '../common/schemas/tasks/spans/offsets.ts';
+import { spansValue } from '../data/registry/table/table-values.ts';
 
 const isInWord = (text: string, offset: number): boolean =>
   offset > 0 && /^[\p{L}\d]{2}$/u.test(text.slice(offset - 1, offset + 1));

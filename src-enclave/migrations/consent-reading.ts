@@ -1,9 +1,9 @@
 // Up to release 0.5.0, a stored reading mixed a steward's answers with guesses, such as "without consent" for a consent. They cannot be
 // told apart, so each meaning that may let a patient in is asked for again, unless it would be filled in today.
 
-import { consentHeadingOf } from '../../../common/schemas/datasets/consent-headings.ts';
-import type { CellMeaning, ConsentColumn, ConsentReading } from '../../../common/schemas/datasets/consent-reading.ts';
-import { ConsentCells } from '../../readers/consent-cells.ts';
+import { consentHeadingOf } from '../common/schemas/datasets/consent-headings.ts';
+import type { CellMeaning, ConsentColumn, ConsentReading } from '../common/schemas/datasets/consent-reading.ts';
+import { ConsentCells } from '../data/readers/consent-cells.ts';
 
 function certainMeanings({ column, values = {} }: ConsentColumn): Record<string, CellMeaning> {
   const cells = new ConsentCells({ column }, { nowMs: 0 });

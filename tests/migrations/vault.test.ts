@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { sha256Hex } from '../../../src-enclave/common/base/digest.ts';
-import { CurrentRegister } from '../../../src-enclave/data/registry/consent/current-register.ts';
-import { migrations } from '../../../src-enclave/security/storage/migrations.ts';
-import { openVaultDatabase } from '../../../src-enclave/security/storage/vault-database.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { sha256Hex } from '../../src-enclave/common/base/digest.ts';
+import { CurrentRegister } from '../../src-enclave/data/registry/consent/current-register.ts';
+import { migrations } from '../../src-enclave/migrations/vault.ts';
+import { openVaultDatabase } from '../../src-enclave/security/storage/vault-database.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it('keeps every withdrawal with its scope, time and certificate', () => {
   const path = join(temporaryFolder(), 'vault.sqlite');

@@ -1,10 +1,10 @@
 // Corrects the split on a card from release 0.2.0 or earlier, which says "by patient" for any split file. The stored card is signed and stays
 // as it is. The check reads only the per-row hashes (row-marks.ts).
 
-import { Failure } from '../../common/base/failure.ts';
-import { splitUnitOf, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import type { DatasetRegistry } from './datasets.ts';
-import type { RowMark } from './row-marks.ts';
+import { Failure } from '../common/base/failure.ts';
+import { splitUnitOf, type DatasetCard } from '../common/schemas/datasets/dataset.ts';
+import type { DatasetRegistry } from '../data/registry/datasets.ts';
+import type { RowMark } from '../data/registry/row-marks.ts';
 
 function isAnyoneInSeveralSets(marks: Iterable<RowMark>): boolean {
   const sets = new Map<number, RowMark['part']>();

@@ -1,12 +1,12 @@
 // Lists the known reader bugs that may affect a stored dataset, based on its reader version, source format, task and labels.
 // Signed rows are never changed and the source is not kept, so only a new import can fix them.
 
-import { fragmentKind, isValueWord, joinedLabels } from '../rows/label-shapes.ts';
-import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { hasLabelSets, hasOffsets, hasTarget, isGenerative } from '../../common/schemas/tasks/index.ts';
-import type { Catalogue } from '../../common/i18n/en/index.ts';
-import { type DataNote, noteOf } from '../../common/i18n/note-messages.ts';
-import type { SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
+import { fragmentKind, isValueWord, joinedLabels } from '../data/rows/label-shapes.ts';
+import type { DatasetCard } from '../common/schemas/datasets/dataset.ts';
+import { hasLabelSets, hasOffsets, hasTarget, isGenerative } from '../common/schemas/tasks/index.ts';
+import type { Catalogue } from '../common/i18n/en/index.ts';
+import { type DataNote, noteOf } from '../common/i18n/note-messages.ts';
+import type { SourceKind } from '../common/schemas/datasets/source-kinds.ts';
 
 /** The parts of a card that the conditions use. A process that trains receives no `columns` and no `statistics`. */
 type Card = Pick<DatasetCard, 'source' | 'task' | 'labels'> &
