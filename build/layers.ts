@@ -49,6 +49,7 @@ export const openersOf: Readonly<Record<string, readonly string[]>> = {
   'dataset-readers.ts': ['data/registry/dataset-view.ts', 'data/registry/stored-rows.ts'],
   'dataset-split.ts': ['data/registry/dataset-view.ts', 'programs/desktop/papers/paper-service.ts'],
   'failure.ts': ['common/schemas/results/unfit-model.ts', 'programs/desktop/runs/run-files.ts'],
+  'passphrase.ts': ['programs/cli/open-hospital.ts'],
   'predicted-spans.ts': ['data/registry/table/row-reasons.ts'],
   'recipe.ts': [
     'common/schemas/study/term-rows.ts',

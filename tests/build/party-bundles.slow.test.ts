@@ -63,7 +63,7 @@ const permitted = {
       'reports/describe-privacy.ts reports/format.ts',
     ),
     packages: names(
-      'chardet iconv-lite safer-buffer csv-parse hyparquet numfmt saxen yauzl pend unpdf dingbat-to-unicode entities',
+      'jschardet iconv-lite safer-buffer csv-parse hyparquet numfmt saxen yauzl pend unpdf dingbat-to-unicode entities',
       'libphonenumber-js linkify-it uc.micro stdnum eld',
     ),
   },
@@ -71,7 +71,7 @@ const permitted = {
     paths: names(
       'data/readers/ data/registry/ data/rows/ federation/local/ federation/server/ reports/ workflows/host/ workflows/runs/ programs/hospital/ programs/office/',
     ),
-    packages: names('chardet iconv-lite safer-buffer docx'),
+    packages: names('jschardet iconv-lite safer-buffer docx'),
   },
 } satisfies Record<string, Permitted>;
 

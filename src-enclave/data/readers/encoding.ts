@@ -3,19 +3,15 @@
 // decode, are replaced and reported.
 
 import { isUtf8 } from 'node:buffer';
-import { getDecoder } from 'iconv-lite';
+import { decode, getDecoder } from 'iconv-lite';
 
 import { encodingNames, type Encoding } from '../../common/schemas/datasets/source-kinds.ts';
-import { guessCodePage, iconvNames, trimUtf8, wholeUtf8 } from './guess-encoding.ts';
+import { detectEncoding, guessEncoding } from './guess-encoding.ts';
 import { invalid } from './source-failure.ts';
+import type { TypedText } from './typed-text.ts';
 
 /** Called with the number of undecodable characters and the line of the first. */
 type OnWrong = (count: number, line: number) => void;
-
-// The Windows-1252 characters for 0x80 to 0x9F. The five unassigned codes keep their Latin-1 meaning.
-const windowsLetters =
-  '\u20AC\u0081\u201A\u0192\u201E\u2026\u2020\u2021\u02C6\u2030\u0160\u2039\u0152\u008D\u017D\u008F' +
-  '\u0090\u2018\u2019\u201C\u201D\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178';
 
 /**
  * Decodes `chunks` and removes any byte order mark. `name` is the file name for messages.
@@ -34,10 +30,6 @@ export async function* decodeText(
     case 'utf-16le':
     case 'utf-16be':
       return yield* decodeUtf16(chunks, encoding, name);
-    case 'windows-1252':
-    case 'latin-1':
-      for await (const chunk of chunks) yield decodeLatin(chunk, encoding);
-      return;
     default:
       return yield* decodeCodePage(chunks, encoding, onWrong);
   }
@@ -45,9 +37,8 @@ export async function* decodeText(
 
 /** Decodes a small text in one piece. Null if the bytes are not valid in the encoding. */
 export function decodeWhole(bytes: Buffer, encoding: Encoding): string | null {
-  if (encoding === 'windows-1252' || encoding === 'latin-1') return decodeLatin(bytes, encoding);
   const isUnicode = encoding.startsWith('utf-');
-  if (!isUnicode) return withoutWrong(getDecoder(iconvNames[encoding] ?? encoding).write(bytes));
+  if (!isUnicode) return withoutWrong(decode(bytes, encoding));
   try {
     return new TextDecoder(encoding === 'utf-8-bom' ? 'utf-8' : encoding, { fatal: true }).decode(bytes);
   } catch {
@@ -57,17 +48,27 @@ export function decodeWhole(bytes: Buffer, encoding: Encoding): string | null {
 
 /** Decodes the start of a file for inspection only. Truncated or invalid characters become U+FFFD. */
 export function decodeHead(head: Buffer, encoding: Encoding): string {
-  if (encoding === 'latin-1' || encoding === 'windows-1252') return decodeLatin(head, encoding);
   if (encoding.startsWith('utf-')) return new TextDecoder(encoding === 'utf-8-bom' ? 'utf-8' : encoding).decode(head);
-  return getDecoder(iconvNames[encoding] ?? encoding).write(head);
+  return getDecoder(encoding).write(head);
+}
+
+/** Decodes a small text whose encoding nobody has declared. */
+export function decodeUndeclared(bytes: Buffer): TypedText {
+  if (['fffe0000', '0000feff'].includes(bytes.toString('hex', 0, 4))) return { text: decode(bytes, 'utf-32') };
+  const guessed = guessEncoding(bytes).encoding;
+  const encoding = guessed === 'utf-8' && !isUtf8(bytes) ? detectEncoding(bytes) : guessed;
+  return { text: decodeHead(bytes, encoding), ...(!encoding.startsWith('utf-') && { codePage: encoding }) };
 }
 
 const withoutWrong = (text: string): string | null => (text.includes('\uFFFD') ? null : text);
 
-function decodeLatin(bytes: Buffer, encoding: 'windows-1252' | 'latin-1'): string {
-  const text = bytes.toString('latin1');
-  if (encoding === 'latin-1') return text;
-  return text.replaceAll(/[\u0080-\u009F]/g, (letter) => windowsLetters.charAt(letter.charCodeAt(0) - 0x80));
+/** Returns the offset just after the last complete UTF-8 character. */
+function wholeUtf8(bytes: Buffer): number {
+  const tail = bytes.subarray(-3);
+  const start = tail.findLastIndex((byte) => (byte & 0xc0) !== 0x80);
+  const lead = tail[start] ?? 0;
+  const [needed, present] = [lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : lead >= 0xc0 ? 2 : 1, tail.length - start];
+  return needed > present ? bytes.length - present : bytes.length;
 }
 
 async function* decodeUtf8(
@@ -128,7 +129,7 @@ async function* decodeCodePage(
   encoding: Encoding,
   onWrong: OnWrong,
 ): AsyncGenerator<string, void, undefined> {
-  const decoder = getDecoder(iconvNames[encoding] ?? encoding);
+  const decoder = getDecoder(encoding);
   let lines = 1;
   const passed = (text: string): string => {
     const first = text.indexOf('\uFFFD');
@@ -144,7 +145,7 @@ const cutLetter = (name: string, encoding: Encoding): Error =>
   invalid('endsInCharacter', { name, encoding: encodingNames[encoding] });
 
 function notUtf8(name: string, line: number, bytes: Buffer): Error {
-  const likely = encodingNames[guessCodePage([bytes])];
+  const likely = encodingNames[detectEncoding(bytes)];
   return invalid('notUtf8', { line, name, likely });
 }
 
@@ -153,7 +154,7 @@ function lineOfFault(bytes: Buffer): number {
   for (;;) {
     const end = bytes.indexOf(0x0a, start);
     const piece = bytes.subarray(start, end === -1 ? bytes.length : end);
-    if (end === -1 || !isUtf8(start === 0 ? trimUtf8(piece) : piece)) return line;
+    if (end === -1 || !isUtf8(piece)) return line;
     line++;
     start = end + 1;
   }

@@ -9,7 +9,7 @@ import { isConversation } from '../rows/conversation.ts';
 import { maximumLineBytes } from './limits.ts';
 import type { RowLog } from './row-log.ts';
 import type { SourceRecord } from './source-types.ts';
-import { typedText } from './typed-text.ts';
+import { decodeUndeclared } from './encoding.ts';
 
 /** A decoded cell. `isSure` is true if the cell alone proves that it was escaped or encoded. */
 type Reading = {
@@ -144,7 +144,7 @@ function textOf(bytes: Buffer): string | null {
   const isWide = /^(?:\u00FF\u00FE|\u00FE\u00FF|(?:[ -~]\0){4}|(?:\0[ -~]){4})/.test(head);
   // About a third of random bytes are printable ASCII, compared with nearly all in a text in a legacy code page.
   if (!isWide && !isUtf8(bytes) && head.replaceAll(/[^\s -~]/g, '').length < head.length * 0.85) return null;
-  const text = typedText(bytes).replace(/\0{1,2}$/, '');
+  const text = decodeUndeclared(bytes).text.replace(/\0{1,2}$/, '');
   return /[^\P{Cc}\t\n\r\f]/u.test(text) ? null : text;
 }
 

@@ -4,9 +4,10 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { KeysFound } from '../../common/schemas/datasets/data-view.ts';
 import type { Doubt } from '../../common/schemas/datasets/patient-consent.ts';
 import { isGroupedNumber } from '../../security/storage/person-key.ts';
-import { readingsOf } from './typed-text.ts';
+import { decodeTyped, type TypedText } from './typed-text.ts';
+import { encodingNames } from '../../common/schemas/datasets/source-kinds.ts';
 
-export type IdList = {
+export type IdList = Pick<TypedText, 'codePage'> & {
   /** Blank lines are kept, so that an ID's position is its line number. */
   readonly keys: readonly string[];
   /** The numbers of the lines that do not look like one ID. */
@@ -65,11 +66,8 @@ function expectShortLines(bytes: Buffer): void {
 const binarySignatures = ['d0cf11e0', '25504446', '1f8b', '5041523115'];
 const zipSignature = '504b0304';
 
-/**
- * Returns the list in each possible decoding, the most likely first. A file in a legacy code page has several.
- * @throws Failure data-invalid if the file is too large, is neither text nor a workbook, or lacks the column.
- */
-export async function readIdList(bytes: Buffer, column?: string): Promise<readonly [IdList, ...IdList[]]> {
+/** @throws Failure data-invalid if the file is too large, is neither text nor a workbook, or lacks the column. */
+export async function readIdList(bytes: Buffer, column?: string): Promise<IdList> {
   if (bytes.length > maxListMegabytes * 1e6)
     throw failureFor('data-invalid', 'idListTooLarge', { megabytes: maxListMegabytes });
   const start = bytes.subarray(0, 8).toString('hex');
@@ -78,12 +76,12 @@ export async function readIdList(bytes: Buffer, column?: string): Promise<readon
   if (column !== undefined || start.startsWith(zipSignature)) {
     // The table readers are slow to load.
     const { readIdTable } = await import('./id-table.ts');
-    const { keys, firstFooterLine } = await readIdTable(bytes, column, start.startsWith(zipSignature));
-    return [{ ...listOf(keys, true), firstFooterLine }];
+    const { keys, ...ofTable } = await readIdTable(bytes, column, start.startsWith(zipSignature));
+    return { ...listOf(keys, true), ...ofTable };
   }
   expectShortLines(bytes);
-  const [likeliest, ...others] = readingsOf(bytes);
-  return [listOf(linesOf(likeliest), false), ...others.map((text) => listOf(linesOf(text), false))];
+  const { text, ...encoding } = await decodeTyped(bytes);
+  return { ...listOf(linesOf(text), false), ...encoding };
 }
 
 /** Returns the words of a line that could be an ID on their own. A shorter one would match a running number by chance. */
@@ -93,16 +91,25 @@ export function idsWithin(line: string): string[] {
   return [...new Set(words)].filter((word) => word.length >= minContainedLength && word !== line.trim());
 }
 
+/** An ID that matches nobody may only have been decoded wrongly, and its patient's decision would then be lost. */
+function encodingDoubts({ keys, codePage }: IdList, unmatched?: KeysFound['unmatched']): Doubt[] {
+  if (codePage === undefined) return [];
+  const open = unmatched ?? keys.map((key, at) => ({ key, place: at + 1 }));
+  const [first, ...others] = open.filter(({ key }) => /\P{ASCII}/u.test(key));
+  if (first === undefined) return [];
+  return [{ kind: 'encoding', encoding: encodingNames[codePage], lines: 1 + others.length, firstLine: first.place }];
+}
+
 /** @param unmatched The IDs that match no patient, with the known IDs that resemble them. A line that matches is an ID, however it looks. */
-export function doubtsAboutList(
-  { malformedLines, firstFooterLine }: IdList,
-  unmatched?: KeysFound['unmatched'],
-): Doubt[] {
+export function doubtsAboutList(list: IdList, unmatched?: KeysFound['unmatched']): Doubt[] {
+  const { malformedLines, firstFooterLine } = list;
   const suspects = new Set(malformedLines);
   const open =
     unmatched
       ?.filter(({ key, place, near }) => suspects.has(place) || near.some((id) => idsWithin(key).includes(id)))
       .map(({ place }) => place) ?? malformedLines;
   const lines = open.concat(firstFooterLine ?? []);
-  return lines[0] === undefined ? [] : [{ kind: 'malformed', lines: lines.length, firstLine: lines[0] }];
+  const malformed: Doubt[] =
+    lines[0] === undefined ? [] : [{ kind: 'malformed', lines: lines.length, firstLine: lines[0] }];
+  return [...encodingDoubts(list, unmatched), ...malformed];
 }

@@ -34,5 +34,9 @@ export async function readIdTable(bytes: Buffer, column: string | undefined, isW
   }
   const notes = new Set(log.summary(true).notes.map(({ code }) => code));
   if (notes.has('hidden-rows')) throw failureFor('data-invalid', 'listPartlyShown');
-  return { keys, firstFooterLine: notes.has('footer-rows') ? keys.length + 1 : undefined };
+  return {
+    keys,
+    firstFooterLine: notes.has('footer-rows') ? keys.length + 1 : undefined,
+    ...(form.kind === 'csv' && !form.encoding.startsWith('utf-') && { codePage: form.encoding }),
+  };
 }

@@ -2,29 +2,21 @@
 // `>`, UTF-8 with a byte order mark for `-Encoding utf8`, UTF-32 on request, and the ANSI code page for Set-Content; cmd.exe writes the OEM
 // code page (PowerShell's about_Character_Encoding).
 
-import { decode } from 'iconv-lite';
+import { isUtf8 } from 'node:buffer';
 
-import { decodeHead } from './encoding.ts';
-import { guessEncoding } from './guess-encoding.ts';
+import type { Encoding } from '../../common/schemas/datasets/source-kinds.ts';
 
-/** The numbers of the Windows ANSI and OEM code pages to try. */
-const codePages = [
-  1252, 850, 437, 1250, 852, 1251, 866, 1253, 737, 1254, 857, 1255, 1256, 1257, 874, 932, 936, 949, 950,
-];
+export type TypedText = {
+  readonly text: string;
+  /** The legacy code page that was guessed. Absent for Unicode. */
+  readonly codePage?: Encoding;
+};
 
-/**
- * Returns the possible decodings, the most likely first. There are several only for legacy code pages, which a few words cannot tell apart.
- */
-export function readingsOf(bytes: Buffer): readonly [string, ...string[]] {
-  const mark = bytes.subarray(0, 4).toString('hex');
-  if (mark === 'fffe0000' || mark === '0000feff') return [decode(bytes, 'utf-32')];
-  const { encoding } = guessEncoding(bytes);
-  const likeliest = decodeHead(bytes, encoding);
-  // A single code page character at the very end can be mistaken for truncated UTF-8.
-  if (encoding.startsWith('utf-') && !(encoding === 'utf-8' && likeliest.includes('\uFFFD'))) return [likeliest];
-  const all = new Set([likeliest, ...codePages.map((page) => decode(bytes, `cp${page}`))]);
-  const [first = likeliest, ...others] = [...all].filter((text) => !text.includes('\uFFFD'));
-  return [first, ...others];
+export async function decodeTyped(bytes: Buffer): Promise<TypedText> {
+  if (isUtf8(bytes) && !bytes.includes(0)) return { text: new TextDecoder().decode(bytes) };
+  // The detector is slow to load.
+  const { decodeUndeclared } = await import('./encoding.ts');
+  return decodeUndeclared(bytes);
 }
 
-export const typedText = (bytes: Buffer): string => readingsOf(bytes)[0];
+export const typedText = async (bytes: Buffer): Promise<string> => (await decodeTyped(bytes)).text;

@@ -89,7 +89,7 @@ async function readSplitFile(path: string): Promise<FixedSplit> {
 
 async function readBounded(path: string): Promise<string | null> {
   const found = await stat(path);
-  return found.isFile() && found.size <= maximumSplitFileBytes ? typedText(await readFile(path)) : null;
+  return found.isFile() && found.size <= maximumSplitFileBytes ? await typedText(await readFile(path)) : null;
 }
 
 function checkHospitals(

@@ -110,7 +110,7 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
 }
 
 async function showPatient(asked: Invocation): Promise<ExitCode> {
-  const [{ keys }] = await readIdList(await readGivenOrInput(requiredText(asked.given, 'keys')));
+  const { keys } = await readIdList(await readGivenOrInput(requiredText(asked.given, 'keys')));
   const [id, ...others] = keys.filter((key) => key.trim() !== '');
   if (id === undefined || others.length > 0)
     throw new Failure('option-invalid', 'The file of --keys must hold exactly one patient ID.');
@@ -124,7 +124,11 @@ async function showPatient(asked: Invocation): Promise<ExitCode> {
 
 async function verifyFile(path: string, { given, print }: Invocation): Promise<ExitCode> {
   const key = optionalText(given, 'key');
-  const { isGenuine, certificate, key: own } = verifyCertificate(Buffer.from(typedText(await readGiven(path))), key);
+  const {
+    isGenuine,
+    certificate,
+    key: own,
+  } = verifyCertificate(Buffer.from(await typedText(await readGiven(path))), key);
   print({ isGenuine, certificate, key: own }, [
     ...(isGenuine
       ? [

@@ -17,7 +17,9 @@ import { optionalText, readGivenOrInput, requiredText } from './read-flags.ts';
 import { expectConfirmed, finishWithdrawal, keysIn, withConfirmation } from './withdraw-command.ts';
 import { describeKeys, describeReach } from './withdrawal-messages.ts';
 import type { Prompter } from './prompter.ts';
-import { bestList, isWholeList } from '../../data/registry/consent/steward-lists.ts';
+import { isWholeList } from '../../data/registry/consent/steward-lists.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
+import { encodingNames } from '../../common/schemas/datasets/source-kinds.ts';
 
 type Action = StewardDecision['action'];
 
@@ -29,16 +31,16 @@ export async function runDecision(action: Action, asked: Invocation): Promise<Ex
   const idKind = optionalText(given, 'idKind') ?? undefined;
   if (dataset !== null && idKind !== undefined)
     throw new Failure('option-invalid', 'Pass either --dataset or --id-kind, not both.');
-  const lists = await readIdList(await readGivenOrInput(path), optionalText(given, 'column') ?? undefined);
+  const list = await readIdList(await readGivenOrInput(path), optionalText(given, 'column') ?? undefined);
   const date = optionalText(given, 'date') ?? undefined;
   // A file for one patient may be named after them.
   const fileName = path !== '-' && isWholeList(action) ? basename(path) : undefined;
-  const requestOf = ({ keys }: IdList) =>
-    stewardRequest({ action, keys, dataset, idKind, date, fileName }, context.nowMs());
-  return await withConfirmation(asked, async (data, prompter) => {
-    const list = await bestList(data, lists);
-    return await applyRequest(asked, { data, prompter, action, list, request: requestOf(list) });
-  });
+  const request = stewardRequest({ action, keys: list.keys, dataset, idKind, date, fileName }, context.nowMs());
+  if (list.codePage) asked.say([noteOf('encoding-guessed', { encoding: encodingNames[list.codePage] }).message]);
+  return await withConfirmation(
+    asked,
+    async (data, prompter) => await applyRequest(asked, { data, prompter, action, list, request }),
+  );
 }
 
 /** @throws Failure. */

@@ -40,6 +40,7 @@ export function describeDoubt(doubt: Doubt, action: StewardDecision['action'] | 
       return `${doubt.name} keeps using ${plural(doubt.patients, 'patient', 'patients')} with these IDs, and nobody has declared its kind of patient ID. Declare it with cloister consent id-kind: hospital if these are the same patients, and ${doubt.idKind} otherwise.`;
     case 'inferred-kind':
       return `These datasets may be unrelated, because their kind of patient ID was only inferred from the form of the IDs: ${doubt.names.join(', ')}. Declare the kind of each with cloister consent id-kind, or pass --dataset.`;
+    case 'encoding':
     case 'shared-ids':
     case 'merges-many':
       return renderMessage(doubtSentence(doubt), 'en');

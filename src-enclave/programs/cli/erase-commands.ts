@@ -51,7 +51,13 @@ export async function runEraseCommand(asked: Invocation): Promise<ExitCode> {
   const path = optionalText(asked.given, 'keys');
   if ((path === null) !== (asked.given['all'] === true))
     throw new Failure('option-invalid', 'Pass either --keys FILE, or --all for all withdrawn patients.');
-  const lists = path === null ? null : await readIdList(await readGivenOrInput(path));
-  const keys = lists && lists.flatMap((list) => list.keys);
+  const list = path === null ? null : await readIdList(await readGivenOrInput(path));
+  // An erasure does not report the IDs that match nobody, so every ID that may have been decoded wrongly stops it.
+  if (list?.codePage && list.keys.some((key) => /\P{ASCII}/u.test(key)))
+    throw new Failure(
+      'data-invalid',
+      'The list has letters outside ASCII, and its encoding is uncertain. Save it as UTF-8.',
+    );
+  const keys = list && list.keys;
   return await erase(asked, () => ({ kind: 'withdrawn', keys, dataset: optionalText(asked.given, 'dataset') }));
 }

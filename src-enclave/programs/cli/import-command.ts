@@ -332,7 +332,7 @@ const maxAnswersLength = 1_000_000;
 async function answersOf(given: GivenFlags): Promise<ImportAnswers | null> {
   const path = optionalText(given, 'answers');
   if (path === null) return null;
-  const text = typedText(await readGivenOrInput(path, 'answers file'));
+  const text = await typedText(await readGivenOrInput(path, 'answers file'));
   if (text.length > maxAnswersLength)
     throw new Failure('option-invalid', 'The answers file is larger than 1 MB. Check the path passed to --answers.');
   let value: unknown;

@@ -2,7 +2,7 @@
 // a hidden prompt. A passphrase is never taken from the command line, where other programs can see it.
 
 import { Failure } from '../../common/base/failure.ts';
-import { readingsOf } from '../../data/readers/typed-text.ts';
+import { decodeTyped } from '../../data/readers/typed-text.ts';
 import { markInConfinedProcess } from '../../workflows/host/marks-host.ts';
 import { openHospitalData, type HospitalData } from '../../data/registry/hospital-data.ts';
 import { systemKeystore, type Keystore } from '../../security/storage/keystore.ts';
@@ -14,6 +14,7 @@ import { optionalText, readGiven } from './read-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
 import { describeMissing } from './history-messages.ts';
 import { recoveredMessages } from '../../common/i18n/backup-messages.ts';
+import { otherDecodings } from '../../migrations/passphrase.ts';
 
 type OpenOptions = {
   /** Whether to create the store if it does not exist. */
@@ -139,10 +140,9 @@ export async function passphraseOf({ given, context }: Invocation): Promise<Pass
 /** Reads a passphrase from the first line of a file, with alternative decodings of that line. @throws Failure option-invalid. */
 export async function readPassphrase(path: string): Promise<Passphrase> {
   const bytes = await readGiven(path, 'passphrase file');
-  const [likeliest, ...others] = readingsOf(bytes);
-  // Earlier releases decoded every file as UTF-8 and kept the byte order mark, so their stores need that decoding. The line is also tried
-  // without trailing whitespace, because cmd.exe's `echo` appends a space.
-  const lines = [likeliest, bytes.toString('utf8'), ...others].map((text) => text.split(/\r?\n/, 1)[0] ?? '');
+  const { text, codePage } = await decodeTyped(bytes);
+  const lines = [text, ...otherDecodings(bytes, codePage === undefined)].map((one) => one.split(/\r?\n/, 1)[0] ?? '');
+  // The line is also tried without trailing whitespace, because cmd.exe's `echo` appends a space.
   const [passphrase = '', ...otherReadings] = new Set([...lines, lines[0]?.trimEnd() ?? '']);
   return { passphrase, otherReadings };
 }

@@ -8,7 +8,7 @@ import { acceptSchema, signedPolicy, type PolicyBody } from '../../security/atte
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { Failure, orFail } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
-import { readingsOf } from '../../data/readers/typed-text.ts';
+import { typedText } from '../../data/readers/typed-text.ts';
 import { readFirmware, type Firmware } from '../server/image/boot-events.ts';
 import { acceptImages, type Measured } from '../server/image/image-policy.ts';
 import { snpLaunchDigest, type SnpMachine } from '../server/image/snp-digest.ts';
@@ -77,7 +77,7 @@ async function readSigner(path: string): Promise<KeyObject> {
 }
 
 async function readBootLog(path: string, images: readonly Image[], keys: readonly string[]): Promise<Firmware> {
-  const firmware = readFirmware(readingsOf(await readGiven(path, 'boot log'))[0], path, images);
+  const firmware = readFirmware(await typedText(await readGiven(path, 'boot log')), path, images);
   if (keys.includes(firmware.tpmKey)) return firmware;
   throw new Failure(
     'option-invalid',

@@ -94,7 +94,7 @@ function describe(record: GovernanceRecord): string {
 
 /** Parses JSON from a file, or from standard input if the path is `-`. @throws Failure option-invalid. */
 export async function readJson(path: string): Promise<unknown> {
-  const text = typedText(await readGivenOrInput(path));
+  const text = await typedText(await readGivenOrInput(path));
   try {
     return JSON.parse(text);
   } catch {

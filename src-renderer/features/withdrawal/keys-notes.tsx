@@ -18,7 +18,7 @@ type KeysNotesProps = {
 
 export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement {
   const { t, format } = useTexts();
-  const { unmatched, foundAs, withoutKeys, stillIn = [], unmatchedInFile = 0 } = found;
+  const { unmatched, foundAs, withoutKeys, stillIn = [], unmatchedInFile = 0, listEncoding } = found;
   const some = (words: readonly string[]): string => {
     const more = words.length - maxListed;
     const rest = more > 0 ? [t('withdrawal.more', { keys: format.count(more) })] : [];
@@ -49,6 +49,7 @@ export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement
           ))}
         </Note>
       )}
+      {listEncoding && <Note tone="info">{t('decisions.listEncoding', { encoding: listEncoding })}</Note>}
       {unmatchedInFile > 0 && (
         <Note tone="info">{t('decisions.unmatchedInFile', { ids: format.count(unmatchedInFile) })}</Note>
       )}

@@ -61,6 +61,7 @@ export const decisions: Texts<typeof english> = {
   appliesTo: 'Diese Entscheidung gilt für: {{datasets}}.',
   allOfKind: '{{idKind}} (alle solchen Datensätze)',
   newIdKind: 'Die Art der Patienten-ID von „{{title}}“ wird: {{idKind}}.',
+  listEncoding: 'Die Liste ist nicht in UTF-8 gespeichert und wurde als {{encoding}} gelesen.',
   unmatchedInFile:
     'IDs der Datei, die zu keinem gespeicherten Patienten passen: {{ids}}. Die Liste gilt auch für später eintreffende Briefe.',
   returning_one: 'Läufe dürfen {{rows}} von {{people}} Patienten wieder verwenden.',

@@ -59,6 +59,7 @@ export const decisions = defineTexts({
   appliesTo: 'This decision applies to: {{datasets}}.',
   allOfKind: '{{idKind}} (all such datasets)',
   newIdKind: 'The kind of patient ID of “{{title}}” becomes: {{idKind}}.',
+  listEncoding: 'The list is not UTF-8, and was read as {{encoding}}.',
   unmatchedInFile:
     'IDs in the file that match no stored patient: {{ids}}. The list also applies to letters that arrive later.',
   returning_one: 'Runs may again use {{rows}} from {{people}} patient.',

@@ -13,19 +13,21 @@ const chinese = 'id,病房,内容\n1,心内科,胸口疼痛三天\n2,骨科,膝�
 
 describe('a file that does not declare its encoding', () => {
   it.each<[Encoding, string, string]>([
-    ['latin-1', 'latin1', german],
+    ['windows-1252', 'latin1', german],
     ['macintosh', 'macroman', german],
     ['ibm850', 'cp850', german],
     ['gb18030', 'gb18030', chinese],
     ['windows-1250', 'win1250', 'id,text\n1,"Příznaky běžné, zánět žaludku"\n2,Čerstvý ústup potíží\n'],
     ['windows-1250', 'win1250', 'id,text\n1,"Tüdőgyulladás, erős köhögés"\n2,Szűrővizsgálat\n'],
     [
-      'latin-1',
+      'windows-1252',
       'latin1',
       'id,text\n1,"Später Schwäche, häufig à gauche"\n2,Fièvre élevée après März\n3,Ärztin: Käthe Zäch\n',
     ],
-    ['latin-1', 'latin1', 'id,text\n1,"Não há lesões, infecção"\n2,Operação às três\n'],
-    ['latin-1', 'latin1', 'id,text\n1,"Føler sig træt, har åndenød"\n2,Blodprøver\n'],
+    ['windows-1252', 'latin1', 'id,text\n1,"Não há lesões, infecção"\n2,Operação às três\n'],
+    ['windows-1252', 'latin1', 'id,text\n1,"Føler sig træt, har åndenød"\n2,Blodprøver\n'],
+    ['windows-1252', 'win1252', 'id,text\n1,Dose 50 µg daily\n'],
+    ['windows-1252', 'win1252', 'id,text\n1,Größe 5 × 3 cm\n'],
     ['windows-1251', 'win1251', 'id,ward,text\n1,cardiology,Боли в груди\n2,surgery,Шов сухой\n'],
   ])('is read as %s if that is most likely, with a note about the guess', async (encoding, name, text) => {
     const path = write(temporaryFolder(), 'letters.csv', encode(text, name));

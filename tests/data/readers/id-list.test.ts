@@ -6,7 +6,7 @@ import { listedSpellings } from '../../../src-enclave/data/registry/key-spelling
 import { readLists } from '../../../src-enclave/data/registry/consent-sources/consent-lists.ts';
 import { workbook } from '../../support/zip-file.ts';
 
-const read = async (content: string | Buffer, column?: string) => (await readIdList(Buffer.from(content), column))[0];
+const read = async (content: string | Buffer, column?: string) => await readIdList(Buffer.from(content), column);
 
 it.each([
   ['="0471011"', '0471011'],

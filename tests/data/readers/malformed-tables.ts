@@ -100,7 +100,7 @@ export const tables: readonly Case[] = [
     make: file('a.csv', Buffer.from('a,b\n1,caf\u00E9\n', 'latin1')),
     options: { encoding: 'utf-8' },
     code: invalid,
-    message: /^Row 2 of a.csv is not valid UTF-8\. The encoding looks like Latin-1/,
+    message: /^Row 2 of a.csv is not valid UTF-8\. The encoding looks like Windows-1252/,
   },
   {
     name: 'UTF-8 that ends within a letter',

@@ -47,7 +47,7 @@ describe('tables', () => {
     const latin = write(folder, 'latin.csv', Buffer.from('id,text\n1,caf\u00E9\n', 'latin1'));
     for (const [path, encoding] of [
       [wide, 'utf-16le'],
-      [latin, 'latin-1'],
+      [latin, 'windows-1252'],
     ] as const) {
       const report = await inspectSource(path);
       expect(report).toMatchObject({ encoding, confidence: 'medium' });

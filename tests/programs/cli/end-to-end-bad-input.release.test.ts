@@ -145,7 +145,9 @@ describe('data that cannot be learned from are refused:', () => {
   it('text that is not in the encoding that was named', async () => {
     write('latin.csv', Buffer.from(lines([...shortRows(9), '9,caf\u00e9,why,true']), 'latin1'));
     const end = await simulate([...pairFlags('latin.csv'), '--encoding', 'utf-8']);
-    expect(refusalOf(end, 'data-invalid')).toMatch(/Row 11 of latin\.csv is not valid UTF-8\..* looks like Latin-1/);
+    expect(refusalOf(end, 'data-invalid')).toMatch(
+      /Row 11 of latin\.csv is not valid UTF-8\..* looks like Windows-1252/,
+    );
   });
 
   it('a missing file', async () => {

@@ -30,8 +30,8 @@ function commandLine(passphraseFile: Content = passphrase) {
 
 it.each(['utf8', 'utf16le', 'utf16be', 'utf32le', 'utf32be'])(
   'reads a text file in %s with a byte order mark',
-  (encoding) => {
-    expect(typedText(marked('Müller-1\r\n', encoding))).toBe('Müller-1\r\n');
+  async (encoding) => {
+    expect(await typedText(marked('Müller-1\r\n', encoding))).toBe('Müller-1\r\n');
   },
 );
 
@@ -72,7 +72,16 @@ it('reports unmatched IDs first, on the terminal, in --json and on the certifica
   expect((await withdraw('P-4100\n')).out.lines[0]).toBe(
     'No row was excluded: these patients have no rows in use, or have consented since.',
   );
-  for (const list of [encode('Ørn-é', 'cp850'), encode('Иванов-7\r\n', 'cp866'), '"P-4137"\r\u001A'])
+  const misread = await withdraw(encode('P-4174\r\nИванов-7\r\n', 'cp866'), '--json');
+  expect(misread.out.objects.at(-1)).toMatchObject({
+    code: 'data-invalid',
+    message: expect.stringMatching(/^Nothing was changed\. The list was read as .* line 2\. Save the list as UTF-8/),
+  });
+  expect((await withdraw(encode('Иванов-7\r\n', 'cp1251'))).out.lines.slice(0, 2)).toEqual([
+    expect.stringContaining('Windows-1251'),
+    'Done. Excluded from all future use: 1 row from 1 patient.',
+  ]);
+  for (const list of ['Ørn-é', '"P-4137"\r\u001A'])
     expect((await withdraw(list, '--require-match')).out.lines[0]).toBe(
       'Done. Excluded from all future use: 1 row from 1 patient.',
     );

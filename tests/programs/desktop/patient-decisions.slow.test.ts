@@ -52,8 +52,9 @@ it('applies a column of a Latin-1 file, and returns none of its IDs', async () =
   const lines = ['Station;Fallnummer', ...[...wardPatients(6), 'MÜ-999'].map((id) => `3;${id}`)];
   const request = { ...(await listOf('opt-out', lines, 'latin1')), column: 'fallnummer' };
   const effect = await withdrawals.consider(request);
-  expect(effect).toMatchObject({ people: 6, rows: 12, unmatchedInFile: 1, doubts: [] });
-  expect(JSON.stringify([effect, await record(request)])).not.toContain('MÜ');
+  expect(effect).toMatchObject({ people: 6, rows: 12, unmatchedInFile: 1, listEncoding: 'Windows-1252' });
+  expect(effect.doubts).toEqual([{ kind: 'encoding', encoding: 'Windows-1252', lines: 1, firstLine: 8 }]);
+  expect(JSON.stringify([effect, await record(request, effect.doubts)])).not.toContain('MÜ');
   expect(await describeConsent(data, 'cough')).toBe('Consent: 34 of 40 patients in cough.');
   await expect(record(request)).rejects.toThrow('Choose its file again');
 });

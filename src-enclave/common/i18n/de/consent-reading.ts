@@ -86,6 +86,8 @@ export const consentReading = {
   doubts: {
     malformed:
       'Zeilen der Liste, die nicht wie eine Patienten-ID aussehen: {{lines}}. Die erste ist Zeile {{firstLine}}.',
+    encoding:
+      'Die Liste wurde als {{encoding}} gelesen, was falsch sein kann. IDs mit Umlauten oder anderen Sonderzeichen, die zu keinem Patienten passen: {{lines}}. Die erste steht in Zeile {{firstLine}}. Speichern Sie die Liste als UTF-8.',
     'matches-nobody':
       'Die Liste nennt keinen bekannten Patienten. Prüfen Sie, ob sie dieselbe Art von Patienten-ID enthält.',
     'removes-most': 'Damit würden {{patients}} der {{of}} Patienten von {{dataset}} ausgelassen.',

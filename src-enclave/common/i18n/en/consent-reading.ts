@@ -71,6 +71,8 @@ export const consentReading = {
     'The consent of these patients is not applied, because it is not known to be later than their refusal: {{ids}}. If a patient has really agreed since, record that under “Consent and withdrawal” or with cloister consent grant, and add the file again.',
   doubts: {
     malformed: 'Lines of the list that do not look like a patient ID: {{lines}}. The first is line {{firstLine}}.',
+    encoding:
+      'The list was read as {{encoding}}, which may be wrong. IDs with accented or other special letters that match no patient: {{lines}}. The first is on line {{firstLine}}. Save the list as UTF-8.',
     'matches-nobody': 'The list names no known patient. Check that it has the same kind of patient ID.',
     'removes-most': 'This would leave out {{patients}} of the {{of}} patients of {{dataset}}.',
     'lifts-refusals':

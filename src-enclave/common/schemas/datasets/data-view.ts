@@ -78,6 +78,8 @@ const keysFoundSchema = z.object({
   unmatched: z.array(z.object({ key: z.string(), place: count, near: z.array(z.string()) })),
   /** The number of a file's IDs that match nobody. A file's IDs are never listed, because they stay in the isolated process. */
   unmatchedInFile: count.optional(),
+  /** The name of the legacy code page in which that file was read. */
+  listEncoding: z.string().optional(),
   /** The keys that a dataset stores in a different spelling. */
   foundAs: z.array(z.object({ key: z.string(), as: z.string() })),
   /** The datasets without a person column, in which no key can match. */

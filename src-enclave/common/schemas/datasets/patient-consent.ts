@@ -121,6 +121,8 @@ export type FileDecisions = z.infer<typeof fileDecisionsSchema>;
 /** A reason to suspect that a list or a file is not what the user takes it for. */
 export const doubtSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('malformed'), lines: count, firstLine: count }),
+  /** The lines of a list in a guessed encoding that match no patient and have a letter outside ASCII. */
+  z.object({ kind: z.literal('encoding'), encoding: z.string(), lines: count, firstLine: count }),
   z.object({ kind: z.literal('matches-nobody') }),
   z.object({ kind: z.literal('removes-most'), dataset: z.string(), patients: count, of: count }),
   z.object({ kind: z.literal('lifts-refusals'), patients: count }),

@@ -27,13 +27,6 @@ async function contentOf(list: NonNullable<ConsentChoice['keepList']>) {
   return { fileName, bytes };
 }
 
-/** Of a list's possible decodings, returns the one that names the most patients of the file. */
-async function bestDecoding(bytes: Buffer, inFile: ReadonlySet<string>): Promise<IdList> {
-  const matches = ({ keys }: IdList): number =>
-    keys.filter((key) => /\P{ASCII}/u.test(key) && inFile.has(normalisedKey(key))).length;
-  return (await readIdList(bytes)).reduce((best, other) => (matches(other) > matches(best) ? other : best));
-}
-
 /** Returns the lines that name no patient of the file, with the IDs of the file that they contain. */
 const unmatchedIn = ({ keys }: IdList, inFile: ReadonlySet<string>) =>
   keys.flatMap((key, at) =>
@@ -55,7 +48,7 @@ export async function readLists(
     if (given === undefined) continue;
     const { fileName, bytes } = await contentOf(given);
     const inFile = new Set(patientIds.map(normalisedKey));
-    const list = await bestDecoding(bytes, inFile);
+    const list = await readIdList(bytes);
     const action = kind === 'keepList' ? 'keep' : 'opt-out';
     const { statements = [] } = stewardRequest(
       { action, keys: list.keys, dataset, date: choice.date, fileName },

@@ -10,11 +10,12 @@ import type { Doubt } from '../../../common/schemas/datasets/patient-consent.ts'
 import { doubtsAboutList, maxListMegabytes, readIdList, type IdList } from '../../../data/readers/id-list.ts';
 import { openSourceFile, realPathOf } from '../../../data/readers/source-file.ts';
 import { commitChange } from '../../../data/registry/consent/commit-change.ts';
-import { bestList, isWholeList } from '../../../data/registry/consent/steward-lists.ts';
+import { isWholeList } from '../../../data/registry/consent/steward-lists.ts';
 import { planChange, type ChangeEffect } from '../../../data/registry/consent/plan-change.ts';
 import type { RegisterRequest } from '../../../data/registry/consent/register-request.ts';
 import { openDoubts, stewardRequest } from '../../../data/registry/consent/steward-request.ts';
 import type { DataVault } from './data-vault.ts';
+import { encodingNames } from '../../../common/schemas/datasets/source-kinds.ts';
 
 type DecisionRequest = Exclude<WithdrawalRequest, { scope: 'dataset' | 'hospital' }>;
 
@@ -28,7 +29,14 @@ function shownEffect(asked: DecisionRequest, list: IdList | null, effect: Change
     ? open.filter(({ kind }) => kind !== 'matches-nobody')
     : [...doubtsAboutList(list, effect.unmatched), ...open];
   if (asked.scope !== 'file') return { ...effect, doubts };
-  return { ...effect, doubts, unmatched: [], foundAs: [], unmatchedInFile: effect.unmatched.length };
+  return {
+    ...effect,
+    doubts,
+    unmatched: [],
+    foundAs: [],
+    unmatchedInFile: effect.unmatched.length,
+    ...(list.codePage && { listEncoding: encodingNames[list.codePage] }),
+  };
 }
 
 export class PatientDecisions {
@@ -82,14 +90,12 @@ export class PatientDecisions {
     const { action = 'refuse', reachesKind, date } = asked;
     // A file for one patient may be named after them.
     const fileName = asked.scope === 'file' && isWholeList(action) ? asked.fileName : undefined;
-    const requestOf = ({ keys }: IdList) =>
-      stewardRequest({ action, keys, dataset, reachesKind, idKind, date, fileName }, this.#nowMs());
-    const lists =
+    const list =
       asked.scope === 'file'
         ? await readIdList(this.#bytesOf(asked.list), asked.column)
         : await readIdList(Buffer.from(asked.keys.join('\n')));
-    const list = await bestList(this.#vault.expectOpen(), lists);
-    return { request: requestOf(list), list };
+    const decision = { action, keys: list.keys, dataset, reachesKind, idKind, date, fileName };
+    return { request: stewardRequest(decision, this.#nowMs()), list };
   }
 
   #bytesOf(list: string): Buffer {
