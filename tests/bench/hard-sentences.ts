@@ -9,7 +9,6 @@ import { join, resolve } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { groupBy } from '../../src-enclave/common/base/group-by.ts';
 
 const program = resolve(process.argv[2] ?? join(import.meta.dirname, '../../bin/cloister.js'));
 const cases = join(import.meta.dirname, '../fixtures/forms');
@@ -37,7 +36,7 @@ const counts = {
   'wrong or unclear, and marked': 0,
   'wrong and unmarked': 0,
 };
-for (const [name, own] of groupBy(sentences, (sentence) => sentence.case)) {
+for (const [name, own] of Map.groupBy(sentences, (sentence) => sentence.case)) {
   const fields = [...new Set(own.map(({ field }) => field))].join();
   cloister(
     `train --task fields --text letter --label ${fields} --out ${name} --keep-identifiers --data`,

@@ -8,7 +8,6 @@ import { parseArgs } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { groupBy } from '../../src-enclave/common/base/group-by.ts';
 import { meanOf } from '../../src-enclave/common/base/sums.ts';
 import { binaryAuroc } from '../../src-enclave/ml/training/evaluation/metrics.ts';
 import { freePort } from '../support/free-port.ts';
@@ -43,7 +42,7 @@ const [train = [], validation = [], test = []] = ['train', 'validation', 'test']
   reports.filter(({ part }) => part === name),
 );
 const commonest = [
-  ...groupBy(
+  ...Map.groupBy(
     train.flatMap(({ labels }) => labels),
     (code) => code,
   ),

@@ -8,7 +8,6 @@ import { join, resolve } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
-import { groupBy } from '../../src-enclave/common/base/group-by.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { decodeTensorFrame } from '../../src-enclave/common/wire/tensor-frame.ts';
 import { wordLogits } from '../../src-enclave/ml/model/heads/word-head.ts';
@@ -26,7 +25,7 @@ mkdirSync(folder);
 const sentences = z
   .array(z.object({ pmid: z.string(), sentence: z.string(), adverse: z.string() }))
   .parse(parse(readFileSync(join(data, 'ade.csv')), { columns: true }));
-const reports = [...groupBy(sentences, ({ pmid }) => pmid).values()];
+const reports = [...Map.groupBy(sentences, ({ pmid }) => pmid).values()];
 const names = ['ash', 'birch', 'cedar'];
 
 const rowsOf = new Map<string, typeof sentences>();

@@ -4,7 +4,6 @@
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { hasCode } from '../../src-enclave/common/base/failure.ts';
-import { groupBy } from '../../src-enclave/common/base/group-by.ts';
 import { createRandom, type Random } from '../../src-enclave/common/base/random.ts';
 import { memoryTransport } from '../../src-enclave/security/channel/transport.ts';
 import { DisclosureGate } from '../../src-enclave/programs/hospital/disclosure-gate.ts';
@@ -167,7 +166,7 @@ const limits = {
 function brokenRules(answered: readonly ReturnType<typeof summaryOf>[]): readonly string[] {
   const of = (stage: string) => answered.filter((one) => one.stage === stage);
   const mostAtOnce = (stage: string): number =>
-    Math.max(0, ...Array.from(groupBy(of(stage), ({ time }) => time).values(), ({ length }) => length));
+    Math.max(0, ...Array.from(Map.groupBy(of(stage), ({ time }) => time).values(), ({ length }) => length));
   const rules = {
     rounds: answered.every(({ round, stage }) => round <= (stage === 'fit' || stage === 'head' ? 1 : rounds)),
     linearSums: of('fit').length <= limits.linearSums,

@@ -1,6 +1,5 @@
 // Words what a reading of the patients' consent has found, for the terminal and the app.
 
-import { groupBy } from '../base/group-by.ts';
 import {
   type ConsentFindings,
   type ConsentReading,
@@ -73,7 +72,7 @@ export function sourceTitle(
 export function valueFacts({ reading, values }: ConsentFindings, language: ResultLanguage): readonly Fact[] {
   const words = consentReadingWords[language];
   return Array.from(
-    groupBy(values, ({ column }) => column),
+    Map.groupBy(values, ({ column }) => column),
     ([column, own]) => {
       const isFhir = column === fhirRefusals.consent;
       const meanings = own.map(({ value, meaning, rows: count }) => {

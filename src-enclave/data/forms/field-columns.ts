@@ -1,7 +1,6 @@
 // Matches the fields of a form to the columns of a table, whose headings are the fields' names or, as in REDCap's export with labels,
 // their titles.
 
-import { groupBy } from '../../common/base/group-by.ts';
 import { comparable } from '../../common/schemas/tasks/fields/comparable.ts';
 import { findColumn } from '../readers/column-names.ts';
 import type { Named } from './declared.ts';
@@ -22,12 +21,12 @@ export function columnsOfFields(fields: readonly Named[], heads: readonly string
   const open = (): readonly Named[] => fields.filter(({ name }) => !found.has(name));
   for (const { name } of fields) take(name, name);
   // The table reader calls the second column with a heading "Date (2)".
-  const headed = groupBy([...free], (head) => {
+  const headed = Map.groupBy([...free], (head) => {
     const stem = head.replace(/ \(\d+\)$/, '');
     return keyOf(free.has(stem) && !fields.some(({ title }) => title === head) ? stem : head);
   });
   // Titles precede similar names, because the heading "Weight" need not belong to the field `weight`.
-  for (const [key, alike] of groupBy(open(), ({ title = '' }) => keyOf(title))) {
+  for (const [key, alike] of Map.groupBy(open(), ({ title = '' }) => keyOf(title))) {
     const own = key === '' ? undefined : headed.get(key);
     if (own?.length === alike.length) for (const [at, { name }] of alike.entries()) take(name, own[at]);
   }

@@ -1,7 +1,6 @@
 // Finds the events of a REDCap export in which a field was not collected. Its empty cells there do not mean "not stated": a model would
 // learn that "no fever" says nothing about fever. The forms of such an event therefore count as not filled in.
 
-import { groupBy } from '../../common/base/group-by.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 
 /** If the other events suggest this many values, having none is unlikely to be chance (Poisson, p < 0.05). */
@@ -15,7 +14,7 @@ export function incompleteEvents(
   events: readonly string[],
   columns: ReadonlyMap<string, readonly string[]>,
 ): { readonly events: ReadonlySet<string>; readonly notes: readonly DataNote[] } {
-  const groups = [...groupBy([...events.keys()], (row) => events[row] ?? '')].filter(([event]) => event !== '');
+  const groups = [...Map.groupBy([...events.keys()], (row) => events[row] ?? '')].filter(([event]) => event !== '');
   const gaps = [...columns].flatMap(([name, cells]) => {
     const isFilled = (row: number): boolean => !/^\s*(?:NA|NaN|NULL)?$/.test(cells[row] ?? '');
     const collected = groups.flatMap(([, rows]) => (rows.some(isFilled) ? rows : []));

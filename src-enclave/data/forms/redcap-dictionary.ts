@@ -1,7 +1,6 @@
 // Reads the fields of a REDCap data dictionary from its rows.
 
 import { decodeHTMLStrict } from 'entities/decode';
-import { groupBy } from '../../common/base/group-by.ts';
 import { comparable } from '../../common/schemas/tasks/fields/comparable.ts';
 import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { maxOptions } from '../../common/schemas/tasks/fields/form.ts';
@@ -105,7 +104,7 @@ export function entriesOfRow(cell: DictionaryRow): readonly Entry[] {
       const own = namedAs(`${name}___${code.toLowerCase().replaceAll(/\W/g, '_')}`, `${title} (choice=${label})`);
       return { ...own, onRequest, isNumbered, checkbox: name, field: { ...named, ...own, type: 'boolean' } };
     });
-  const alike = groupBy(options, ({ label }) => comparable(label));
+  const alike = Map.groupBy(options, ({ label }) => comparable(label));
   const distinct = options.map(({ code, label }) => ({
     code,
     label: alike.get(comparable(label))?.length === 1 ? label : `${label} (${code})`,

@@ -1,7 +1,6 @@
 // Selects the fields of a form from those that a schema declares, and notes each field that is left out.
 
 import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { checkedForm, maxFields, type Field, type Form } from '../../common/schemas/tasks/fields/form.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { findColumn } from '../readers/column-names.ts';
@@ -69,7 +68,7 @@ function byReason(declared: Declared, columns: ReadonlyMap<string, string>, sele
     return wanted.has(entry) || (onRequest === 'identifier' && isUntrained === true) ? null : (onRequest ?? null);
   };
   const hasRoom = omitsCheckboxes !== true && all.filter((entry) => reasonOf(entry) === null).length <= maxFields;
-  return groupBy(all, (entry) => reasonOf(entry) ?? (entry.checkbox === undefined || hasRoom ? null : 'checkbox'));
+  return Map.groupBy(all, (entry) => reasonOf(entry) ?? (entry.checkbox === undefined || hasRoom ? null : 'checkbox'));
 }
 
 /** @throws Failure option-invalid, which names the field. */

@@ -1,7 +1,6 @@
 // Collects the Consent resources of a FHIR export, and derives one decision for each patient. Each kind of resource has the meaning that a
 // person gave it, or else the one that fhir-provisions.ts proposes. The statuses are those of consent-state-codes in R4 and R5.
 
-import { groupBy } from '../../common/base/group-by.ts';
 import type { CellMeaning, ConsentRemark } from '../../common/schemas/datasets/consent-reading.ts';
 import type { CellOptions } from './consent-cells.ts';
 import { type FileDecision, type PatientDecision, decidedAt, prevailingOf } from './consent-decisions.ts';
@@ -148,11 +147,11 @@ export class FhirConsents {
       if (isCertain || restricts) attributed.push(...ids.map((patientId) => ({ ...entry, patientId })));
     }
     const kinds = Array.from(
-      groupBy(current, ({ kind }) => kind),
+      Map.groupBy(current, ({ kind }) => kind),
       ([kind, own]) => ({ kind, resources: own.length, proposed: own[0]?.proposed ?? null }),
     );
     return {
-      decisions: [...groupBy(attributed, ({ patientId }) => patientId)].flatMap(([id, own]) => decisionOf(id, own)),
+      decisions: [...Map.groupBy(attributed, ({ patientId }) => patientId)].flatMap(([id, own]) => decisionOf(id, own)),
       kinds: kinds.toSorted((a, b) => b.resources - a.resources),
       unattributed,
       unreadable: this.#unreadable,

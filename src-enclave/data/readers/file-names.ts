@@ -1,7 +1,5 @@
 // Finds the documents of a folder that a table cell names, and tells how certain that is.
 
-import { groupBy } from '../../common/base/group-by.ts';
-
 /**
  * `exact` is a file's name with its extension, and `stem` has no extension or another one. `counter` is a stem that is a short number,
  * which any numbered column would match as well. `elsewhere` is a name in a folder that does not hold the document.
@@ -24,7 +22,7 @@ function endsOf(path: string): readonly string[] {
 type Index = ReadonlyMap<string, readonly { readonly file: string; readonly name: string }[]>;
 
 const indexOf = (files: readonly string[], nameOf: (file: string) => string): Index =>
-  groupBy(
+  Map.groupBy(
     files.flatMap((file) => endsOf(nameOf(file)).map((end) => ({ file, name: nameOf(file), end }))),
     ({ end }) => end,
   );

@@ -4,7 +4,6 @@
 import { basename, dirname, isAbsolute, join } from 'node:path';
 
 import { Failure } from '../../common/base/failure.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import type { FileJoin, JoinColumn } from '../../common/schemas/datasets/file-join.ts';
 import { currentReaderVersion } from '../../common/schemas/datasets/reader-version.ts';
@@ -71,11 +70,11 @@ async function readTable(parts: readonly (ProbedFile & { readonly path: string }
 async function readTables(root: string, paths: readonly string[], options: ReadOptions) {
   const tables: Table[] = [];
   const failures: Failure[] = [];
-  for (const series of groupBy(paths, (path) => path.replaceAll(/[-_ ()\d]/g, '')).values())
+  for (const series of Map.groupBy(paths, (path) => path.replaceAll(/[-_ ()\d]/g, '')).values())
     try {
       const probed: (ProbedFile & { readonly path: string })[] = [];
       for (const path of series) probed.push({ ...(await probeFile(join(root, path), {})), path });
-      const alike = groupBy(probed, ({ form }) => ('columns' in form ? columnsKey(form.columns) : form.kind));
+      const alike = Map.groupBy(probed, ({ form }) => ('columns' in form ? columnsKey(form.columns) : form.kind));
       for (const parts of alike.values()) tables.push(await readTable(parts, options));
     } catch (error) {
       if (!(error instanceof Failure)) throw error;

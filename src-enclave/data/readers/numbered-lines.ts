@@ -3,7 +3,6 @@
 // as sentences with a label each, are not joined.
 
 import { failureFor } from '../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { findColumn, isLineColumn } from './column-names.ts';
 import { maximumLineBytes } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
@@ -96,7 +95,7 @@ function judge(line: string, columns: readonly string[], sample: readonly Source
     others,
     firstLine: numbers.includes(0) ? 0 : 1,
   };
-  const texts = [...groupBy(sample, (row) => keyOf(row, found) ?? row).values()]
+  const texts = [...Map.groupBy(sample, (row) => keyOf(row, found) ?? row).values()]
     .map((pieces) => pieces.toSorted((a, b) => numberOf(a, found) - numberOf(b, found)))
     .filter((pieces) => differsIn(pieces, line));
   const seams = texts.flatMap((pieces) => {
@@ -190,7 +189,7 @@ function joined(
   lines: Lines,
   { log, sampleBytes }: ReadContext,
 ): readonly SourceRecord[] {
-  const byNumber = [...groupBy(given, (piece) => numberOf(piece, lines))].toSorted(([a], [b]) => a - b);
+  const byNumber = [...Map.groupBy(given, (piece) => numberOf(piece, lines))].toSorted(([a], [b]) => a - b);
   const pieces = byNumber.flatMap(([, same]) => same.slice(0, 1));
   const [first] = pieces;
   if (first === undefined) return [];

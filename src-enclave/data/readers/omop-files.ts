@@ -8,7 +8,6 @@ import { basename, join } from 'node:path';
 
 import { Failure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { isLetter } from './letter-folder.ts';
 import { cdmTables, isJoined, requireColumns, requiredColumns, tableOf, withoutNotes } from './omop.ts';
@@ -101,7 +100,7 @@ export async function openOmopFiles(
   const otherNotes = new Set<string>();
   for (const path of files.filter(mayBeNotes))
     if (await hasNoteColumns(join(root, path), options)) otherNotes.add(path);
-  const byTable = groupBy(files, (path) => (otherNotes.has(path) ? 'note' : (tableOfPart(path) ?? '')));
+  const byTable = Map.groupBy(files, (path) => (otherNotes.has(path) ? 'note' : (tableOfPart(path) ?? '')));
   if (!byTable.has('note'))
     throw withoutNotes(
       basename(root),

@@ -2,7 +2,6 @@
 
 import { basename, join } from 'node:path';
 
-import { groupBy } from '../../common/base/group-by.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { invalid } from './source-failure.ts';
 import type { SourceNote } from './source-types.ts';
@@ -20,7 +19,7 @@ const numbered = /^(.*?)(?<!\d)\d+[-_]of[-_](\d{1,5})(?!\d)[^/]*$/;
 /** @throws Failure data-invalid if the names of the files show that a part is missing. */
 export function refuseMissingParts(paths: readonly string[]): void {
   const parts = paths.filter((path) => numbered.test(path));
-  for (const [series, found] of groupBy(parts, (path) => basename(path).replace(numbered, '$1/$2'))) {
+  for (const [series, found] of Map.groupBy(parts, (path) => basename(path).replace(numbered, '$1/$2'))) {
     const expected = Number(series.split('/').at(-1));
     if (found.length < expected)
       throw invalid('partsMissing', {

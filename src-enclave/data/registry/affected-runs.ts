@@ -3,7 +3,6 @@
 import type { WithdrawalEffect } from '../../common/schemas/datasets/data-view.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import type { Certificate } from '../../common/schemas/datasets/records.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { readableMarks } from './consent/known-patients.ts';
 import { skippedRows } from './consent/run-rows.ts';
 import type { UsePlace } from './datasets.ts';
@@ -37,7 +36,7 @@ export async function runsThatRead(
   rowsIn: (card: DatasetCard, marks: readonly RowMark[]) => readonly number[],
 ): Promise<readonly string[]> {
   const runs: string[] = [];
-  for (const [version, uses] of groupBy(registry.datasets.usesOf(dataset), (use) => use.version)) {
+  for (const [version, uses] of Map.groupBy(registry.datasets.usesOf(dataset), (use) => use.version)) {
     const { card, state } = registry.datasets.version(dataset, version);
     if (state === 'removed') continue;
     const marks = await readableMarks(registry, card);

@@ -3,7 +3,6 @@
 
 import { createHash } from 'node:crypto';
 import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { ContentWriter, wholeContent } from '../import/build-content.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
@@ -103,7 +102,7 @@ export async function keepLabels(
   const labelled = {
     of: source.version,
     sha256: labelsSha256(answered),
-    by: [...groupBy(given, ({ by }) => by)].map(([name, own]) => ({ name, rows: own.length })),
+    by: [...Map.groupBy(given, ({ by }) => by)].map(([name, own]) => ({ name, rows: own.length })),
     proposed: isChosen ? given.filter(({ isProposed }) => isProposed).length : 0,
     skipped: [...answered.values()].filter(({ state }) => state === 'skipped').length,
     without: rowsOf(source) - given.length,

@@ -1,7 +1,6 @@
 // Counts the rows of a dataset that are in use now. A card keeps the counts of the day on which its version was made, and so also counts
 // rows that have since been withdrawn, retracted or removed. These counts are shown only on this computer.
 
-import { groupBy } from '../../common/base/group-by.ts';
 import type { DatasetCard, DatasetView } from '../../common/schemas/datasets/dataset.ts';
 import { mayReadRows } from '../../security/confinement/row-guard.ts';
 import type { Vault } from '../../security/storage/vault.ts';
@@ -81,7 +80,7 @@ export async function labellingInUse(
   );
   return {
     ...labelled,
-    by: [...groupBy(given, ({ by }) => by)].map(([name, own]) => ({ name, rows: own.length })),
+    by: [...Map.groupBy(given, ({ by }) => by)].map(([name, own]) => ({ name, rows: own.length })),
     proposed: Math.min(labelled.proposed, given.filter(({ isProposed }) => isProposed).length),
     without: (await countInUse(source, registry)) - given.length,
   };

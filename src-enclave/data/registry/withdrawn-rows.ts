@@ -2,7 +2,6 @@
 // together with one of the same letters, or by the kind of ID that the user states. The same ID alone only raises a question.
 
 import { basename } from 'node:path';
-import { groupBy } from '../../common/base/group-by.ts';
 import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { OpenQuestion } from '../../common/schemas/datasets/file-questions.ts';
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
@@ -83,7 +82,10 @@ async function markerFor({ text, pair }: CheckedFile) {
 /** Returns a function that tests whether a record, redacted as an import did it, is a stored letter of the matched patient. */
 async function letterTestFor({ imports }: KnownRefusals, file: CheckedFile) {
   const marksOf = await markerFor(file);
-  const stored = imports.map(({ masking, letters }) => ({ masking, letters: groupBy(letters, ([person]) => person) }));
+  const stored = imports.map(({ masking, letters }) => ({
+    masking,
+    letters: Map.groupBy(letters, ([person]) => person),
+  }));
   return (record: NumberedRecord, id: string, { hashes }: Match): boolean =>
     stored.some(({ masking, letters }) => {
       const marks = hashes.flatMap((hash) => letters.get(hash) ?? []).map(([, mark]) => mark);
@@ -95,7 +97,7 @@ async function letterTestFor({ imports }: KnownRefusals, file: CheckedFile) {
 export async function withdrawnLetters(file: CheckedFile, { imports }: KnownRefusals): Promise<number[]> {
   const withLetters = imports.filter(({ letters }) => letters.length > 0);
   // Each text is redacted once for all datasets that were redacted alike.
-  const stored = [...groupBy(withLetters, ({ masking }) => JSON.stringify(masking)).values()].map((alike) => ({
+  const stored = [...Map.groupBy(withLetters, ({ masking }) => JSON.stringify(masking)).values()].map((alike) => ({
     masking: alike[0]?.masking ?? null,
     marks: new Set(alike.flatMap(({ letters }) => letters.map(([, mark]) => mark))),
   }));

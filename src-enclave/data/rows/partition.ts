@@ -1,7 +1,6 @@
 // Divides training examples among virtual hospitals, either IID or non-IID (skewed by label, as in Hsu et al., arXiv 1909.06335). The
 // functions are pure: they take labels and a random generator and return indices. Every example goes to exactly one hospital.
 
-import { groupBy } from '../../common/base/group-by.ts';
 import { expectDefined, expectPositiveInteger } from '../../common/base/expect.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Random } from '../../common/base/random.ts';
@@ -73,7 +72,7 @@ export function rarestLabels(rows: readonly RowTarget[]): readonly (number | nul
 
 /** Groups the indices by label, in ascending order of labels. Null counts as a label of its own and comes first. */
 export function groupByLabel(labels: readonly (number | null)[]): (readonly number[])[] {
-  const groups = groupBy([...labels.keys()], (index) => labels[index] ?? -1);
+  const groups = Map.groupBy([...labels.keys()], (index) => labels[index] ?? -1);
   return [...groups].sort(([left], [right]) => left - right).map(([, group]) => group);
 }
 

@@ -2,7 +2,6 @@
 // same rows as if the file held the joined notes. Errors name rows, and never a patient's ID.
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { createRandom } from '../../common/base/random.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
@@ -20,7 +19,7 @@ type PatientRow = { readonly row: number; readonly person?: string | undefined }
 export function rowsByPatient<Row extends PatientRow>(rows: readonly Row[], name: string): (readonly Row[])[] {
   const unknown = rows.find(({ person = '' }) => isMissingId(person));
   if (unknown) throw failureFor('data-invalid', 'rowWithoutId', { name, row: String(unknown.row + 1) });
-  return [...groupBy(rows, ({ person }) => person).values()];
+  return [...Map.groupBy(rows, ({ person }) => person).values()];
 }
 
 /** @throws Failure data-invalid if the rows of one patient differ in a value. */

@@ -8,7 +8,6 @@ import { z } from 'zod';
 
 import { asFailure, type Failure, hasCode, type Phrase } from '../../common/base/failure.ts';
 import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import type { Random } from '../../common/base/random.ts';
 import { groupByLabel } from './partition.ts';
 import { typedText } from '../readers/typed-text.ts';
@@ -145,7 +144,7 @@ export function splitByPerson(
   random: Random,
 ): Parts<number[]> {
   if (people.every((person) => person === null)) return splitByRatio(labels, ratio, random);
-  const groups = [...groupBy([...people.keys()], (row) => people[row] ?? row).values()];
+  const groups = [...Map.groupBy([...people.keys()], (row) => people[row] ?? row).values()];
   const firstLabels = groups.map(([row = 0]) => labels[row] ?? null);
   const drawn = splitByRatio(firstLabels, ratio, random);
   // With few people the test set can end up empty, so one person is moved into it.

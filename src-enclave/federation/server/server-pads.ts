@@ -5,7 +5,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { sumBy } from '../../common/base/sums.ts';
 import { listArchive } from '../../common/base/tar-archive.ts';
 import type { PadShortage } from '../../common/schemas/study/pad-use.ts';
@@ -88,7 +87,7 @@ export class ServerPads {
     if (this.#terms.channel !== 'pad') return shortages;
     const sizes = padSizesOf(this.#terms, rows / this.#terms.hospitals.length || undefined);
     const distinct = new Map(this.#sealed().flatMap((one) => (isWhole(one) ? [[one.header.id, one] as const] : [])));
-    const sealed = groupBy([...distinct.values()], ({ header }) => header.owner.hospital);
+    const sealed = Map.groupBy([...distinct.values()], ({ header }) => header.owner.hospital);
     for (const hospital of hospitals) {
       const books = await this.#suppliesOf(hospital, sealed.get(hospital) ?? []);
       const leftBytes = sumBy(books, (book) => book.leftBytes);

@@ -4,7 +4,6 @@
 import { addProximalGradient } from '../aggregation/fedprox.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { cancellation, Failure } from '../../common/base/failure.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { createRandom } from '../../common/base/random.ts';
 import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
@@ -198,7 +197,7 @@ export class Trainer {
     const texts = passagesBy ? await keyPassages(passagesBy, whole, this.parameters, step, signal) : whole;
     const divisor = Math.max(1, labelledCount(texts, this.#session.definition.head));
     let [loss, tokens] = [0, 0];
-    const byOffsets = groupBy(
+    const byOffsets = Map.groupBy(
       texts,
       ({ hospital }) => roundRules?.offsetsByHospital?.get(hospital) ?? roundRules?.labelOffsets,
     );

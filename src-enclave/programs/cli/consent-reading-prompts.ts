@@ -2,7 +2,6 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { groupBy } from '../../common/base/group-by.ts';
 import {
   consentReadingWords,
   idKindChoices,
@@ -112,7 +111,7 @@ async function askMeanings(answer: ConsentAnswer, values: readonly ConsentValue[
 /** Asks whether each source of these values records consent, and if so, what the values mean. */
 async function askSources(answer: ConsentAnswer, values: readonly ConsentValue[], prompter: Prompter) {
   let answered = answer;
-  for (const [source, own] of groupBy(values, ({ column }) => column)) {
+  for (const [source, own] of Map.groupBy(values, ({ column }) => column)) {
     const question =
       source === fhirRefusals.consent
         ? `${words.fhir}?`

@@ -4,7 +4,6 @@
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
 import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { unsafeRequest } from '../../federation/participants/secure-fedsgd-participant.ts';
@@ -177,7 +176,7 @@ class KeyExchange {
   async #accept(): Promise<boolean> {
     const { job, invitation, show } = this.#options;
     const { keys, confirmed } = this.#list;
-    const byHospital = groupBy(keys, ({ hospital }) => hospital);
+    const byHospital = Map.groupBy(keys, ({ hospital }) => hospital);
     if (byHospital.size < this.#group.fewest) return false;
     const code = membersCode(this.#termsHash, keys.map(idOf));
     const pinned = membersCodeSchema.safeParse(job.membersCode).data ?? confirmed;

@@ -2,7 +2,6 @@
 // Hospitals are plotted against rounds, because they take different numbers of steps and synchronise at the end of each round.
 
 import { meanOf } from '../../common/base/sums.ts';
-import { groupBy } from '../../common/base/group-by.ts';
 import { scoreBy } from '../../common/schemas/results/case-figures.ts';
 import { caseMessages } from '../../common/i18n/case-messages.ts';
 import type { Metrics } from '../../common/schemas/results/run-events.ts';
@@ -43,7 +42,7 @@ export function smoothingWindow(steps: number): number {
 
 /** Converts losses to chart points. The k-th of n steps in round r lies at r - 1 + k/n; without rounds, x is the step number. */
 function lossPoints(steps: readonly EventOf<'step'>[]): readonly Point[] {
-  const perRound = groupBy(steps, (step) => step.round);
+  const perRound = Map.groupBy(steps, (step) => step.round);
   const points: Point[] = [];
   for (const [round, group] of perRound)
     for (const [index, step] of group.entries())
@@ -177,7 +176,7 @@ function legendOf(series: readonly LineSeries[]): Html {
 function lossTable(view: RunView, heldOut: readonly Point[]): Html {
   const { numbers } = view;
   const { learning: say } = view.say;
-  const groups = groupBy(
+  const groups = Map.groupBy(
     view.steps.filter((step) => step.setting === mainSetting(view)),
     (step) => JSON.stringify([step.round, step.hospital]),
   );
@@ -229,7 +228,7 @@ export function lossCard(view: RunView): Html | null {
   const { numbers } = view;
   const { learning: say } = view.say;
   const steps = view.steps.filter((step) => step.setting === mainSetting(view) && reportedLoss(step.loss) !== null);
-  const byHospital = groupBy(steps, (step) => step.hospital);
+  const byHospital = Map.groupBy(steps, (step) => step.hospital);
   const longest = Math.max(0, ...[...byHospital.values()].map((group) => group.length));
   const window = smoothingWindow(longest);
   const maxPoints = Math.max(20, Math.min(maxPointsPerLine, Math.floor(maxPointsInAll / Math.max(1, byHospital.size))));

@@ -2,7 +2,6 @@
 // of the same person. Rows are ranked by how unlikely that model finds their label (the "self-confidence" of Northcutt, Jiang and Chuang,
 // JAIR 70, 2021). Callers pass training rows only, so that no model influences the test set's labels.
 
-import { groupBy } from '../../common/base/group-by.ts';
 import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { fitLabelModel, type LabelledText, type LabelShape } from './labelling/label-model.ts';
 
@@ -18,7 +17,7 @@ export async function outOfFoldOdds(
   shape: LabelShape,
   progress: ProgressOptions = {},
 ): Promise<(readonly number[] | null)[]> {
-  const people = [...groupBy([...texts.entries()], ([at, { person }]) => person ?? at).values()];
+  const people = [...Map.groupBy([...texts.entries()], ([at, { person }]) => person ?? at).values()];
   const odds: (readonly number[] | null)[] = texts.map(() => null);
   for (let fold = 0; fold < folds; fold++) {
     const others = people.filter((_, at) => at % folds !== fold).flatMap((own) => own.map(([, text]) => text));

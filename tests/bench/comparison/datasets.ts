@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
 import { sha256OfJson } from '../../../src-enclave/common/base/digest.ts';
-import { groupBy } from '../../../src-enclave/common/base/group-by.ts';
 import type { Task } from '../../../src-enclave/common/schemas/tasks/index.ts';
 import { sentencesOfAbstract, sentencesOfReport } from './entity-rows.ts';
 
@@ -240,8 +239,8 @@ const firstOfEach = (groups: Iterable<readonly Row[]>): readonly Row[] =>
 
 /** Keeps one row for each input, and none for an input that occurs with different targets. */
 function distinct(rows: readonly Row[], { text, pair = text, label, answer }: Dataset['columns']): readonly Row[] {
-  const byInput = [...groupBy(rows, (row) => JSON.stringify([row[text], row[pair]])).values()];
-  return firstOfEach(byInput.filter((same) => groupBy(same, (row) => row[label ?? answer ?? '']).size === 1));
+  const byInput = [...Map.groupBy(rows, (row) => JSON.stringify([row[text], row[pair]])).values()];
+  return firstOfEach(byInput.filter((same) => Map.groupBy(same, (row) => row[label ?? answer ?? '']).size === 1));
 }
 
 function byHash(rows: readonly Row[], keyOf: (row: Row) => unknown = (row) => row): Row[] {
@@ -256,7 +255,7 @@ export function chooseRows(all: readonly Row[], dataset: Dataset): Readonly<Reco
   const { file, columns, group = columns.text, part: published, sizes, isEligible = () => true } = dataset;
   const groupOf = (row: Row): string | undefined => row[group];
   const candidates = distinct(byHash(all.filter(isEligible)), columns);
-  const unused = byHash(firstOfEach(groupBy(candidates, groupOf).values()), groupOf);
+  const unused = byHash(firstOfEach(Map.groupBy(candidates, groupOf).values()), groupOf);
   const take = (part: Part): readonly Row[] => {
     const isInPart = (row: Row): boolean => published !== undefined && row[published] === part;
     const whole = all.filter(isInPart);

@@ -1,6 +1,5 @@
 // Names the consent values that stop a file, and the flags with which a script answers them.
 
-import { groupBy } from '../../base/group-by.ts';
 import { type ConsentValue, unansweredIn } from './consent-reading.ts';
 
 /** How an empty cell is written in `--consent-values`. */
@@ -29,7 +28,7 @@ export function openConsentValues(values: readonly ConsentValue[]) {
   const open = unanswered.length > 0 ? unanswered : values.filter(({ isNew }) => isNew);
   if (open.length === 0) return null;
   const listed = Array.from(
-    groupBy(open, ({ column }) => column),
+    Map.groupBy(open, ({ column }) => column),
     ([column, own]) => `${column}: ${own.map(({ value }) => `“${value || emptyValue}”`).join(', ')}`,
   );
   return { isUnanswered: unanswered.length > 0, args: { values: listed.join('; '), flags: flagsFor(unanswered) } };

@@ -1,7 +1,6 @@
 // Confidence intervals from a delete-a-group jackknife (Kott, Journal of Official Statistics 17, 2001). A run records its score without
 // each group of test rows in turn, so two runs can be compared later without their predictions or labels.
 
-import { groupBy } from '../../base/group-by.ts';
 import { meanOf, sumBy } from '../../base/sums.ts';
 import { z95, type Difference } from './confidence-intervals.ts';
 
@@ -16,7 +15,7 @@ export type Scored = { readonly score: number; readonly jackknife: readonly numb
  * @param scoreOf Returns NaN for rows that have no score, such as an AUROC without positives.
  */
 export function jackknifed(clusters: readonly unknown[], scoreOf: (rows: readonly number[]) => number): Scored {
-  const byCluster = [...groupBy([...clusters.keys()], (row) => clusters[row]).values()];
+  const byCluster = [...Map.groupBy([...clusters.keys()], (row) => clusters[row]).values()];
   const groups = Math.min(maxGroups, byCluster.length);
   const without = (group: number): number =>
     Number(scoreOf(byCluster.filter((_, place) => place % groups !== group).flat()).toPrecision(6));

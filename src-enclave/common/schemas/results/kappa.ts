@@ -2,7 +2,6 @@
 // large-sample variance of Fleiss, Cohen and Everitt (Psychological Bulletin 72, 1969, equation 13).
 
 import { z } from 'zod';
-import { groupBy } from '../../base/group-by.ts';
 import { z95, intervalOf } from './confidence-intervals.ts';
 
 export const agreementSchema = z.object({
@@ -20,7 +19,7 @@ export function cohensKappa<Category>(pairs: readonly (readonly [Category, Categ
   const n = pairs.length;
   if (n === 0) return null;
   const marginal = (side: 0 | 1) => {
-    const groups = groupBy(pairs, (pair) => pair[side]);
+    const groups = Map.groupBy(pairs, (pair) => pair[side]);
     return (category: Category): number => (groups.get(category)?.length ?? 0) / n;
   };
   const [first, second] = [marginal(0), marginal(1)];

@@ -5,7 +5,6 @@
 
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { minTermPeople, type LinearTerms } from '../../wire/linear-sums.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
 import { minContributors } from './contributors.ts';
@@ -382,7 +381,7 @@ export function describeDisclosures(terms: StudyTerms, discloser: Discloser): re
     stage: stageOf(disclosure),
     audience: describeAudience(disclosure, discloser.hasNoise),
   }));
-  const groups = groupBy(withAudience, ({ stage, audience }) => JSON.stringify([stage, audience]));
+  const groups = Map.groupBy(withAudience, ({ stage, audience }) => JSON.stringify([stage, audience]));
   return [...groups.values()].map((group) => {
     const { stage, audience } = expectDefined(group[0], 'disclosure');
     const contents = listContents(group.map(({ content }) => content));

@@ -5,7 +5,6 @@ import { basename, dirname, join } from 'node:path';
 
 import { quantity } from '../../../common/i18n/failure-messages.ts';
 import { sha256Hex } from '../../../common/base/digest.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { maximumDocumentBytes } from '../document-reader.ts';
 import { guessEncoding } from '../guess-encoding.ts';
 import { quietly, readText, type ReadContext, type Records } from '../read-context.ts';
@@ -64,7 +63,7 @@ export async function annotatedFilesIn(
     if (kind !== null) found.push({ kind, path });
     else if (!/typesystem[^/]*$/i.test(path)) unknown.push(path);
   }
-  const groups = [...groupBy(found, ({ kind }) => kind)].toSorted((a, b) => b[1].length - a[1].length);
+  const groups = [...Map.groupBy(found, ({ kind }) => kind)].toSorted((a, b) => b[1].length - a[1].length);
   // A file whose beginning is damaged would be lost silently, so it joins the files with its extension and is refused by their parser.
   const ending = (path: string): string => path.slice(path.lastIndexOf('.')).toLowerCase();
   return new Map(

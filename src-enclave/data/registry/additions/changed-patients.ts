@@ -1,7 +1,6 @@
 // Interprets stored letters that a file brings under another patient ID. Either the two IDs were merged, or the letters were misfiled.
 // The file can rule out a merge but cannot prove one, so the user confirms either.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { AdditionChoices, AdditionSummary } from '../../../common/schemas/datasets/additions.ts';
 import type { PooledRow } from '../stored-rows.ts';
 import type { Merge, MergedPatients } from './merged-patients.ts';
@@ -26,7 +25,7 @@ export function changedPatients(
   if (first === undefined) return { merges: [], moved: [], summary: undefined };
   const inFile = new Set(file.map(({ row }) => patients.keyOf(row)));
   // After a merge, the old ID no longer occurs, and all its letters have the same new one.
-  const mergeable = [...groupBy(letters, ({ stored }) => patients.keyOf(stored))].flatMap(([old, own]) => {
+  const mergeable = [...Map.groupBy(letters, ({ stored }) => patients.keyOf(stored))].flatMap(([old, own]) => {
     const targets = new Set(own.map(({ incoming }) => patients.keyOf(incoming.row)));
     return !inFile.has(old) && targets.size === 1 ? own.filter(({ stored }) => stored.person !== null) : [];
   });

@@ -9,7 +9,6 @@ import { deletedRecordIds, recordIdHash, withheldCells } from '../consent/withhe
 import type { IncomingRow } from './read-addition.ts';
 import type { PooledRow } from '../labelled-versions.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { patientColumnOf } from '../versions/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 import { sumOf } from '../../../common/base/sums.ts';
@@ -169,8 +168,8 @@ export async function matchAddition(
   const rows = new Map<IncomingRow, PooledRow | undefined>([...unique.values()].map((one) => [one, undefined]));
   const isSame = sameTextTest(card);
   const byResource = new Map([...rows.keys()].map((one) => [one.row.resource, one]));
-  const byPatient = groupBy([...rows.keys()], ({ row }) => patients.keyOf(row));
-  const byText = groupBy(
+  const byPatient = Map.groupBy([...rows.keys()], ({ row }) => patients.keyOf(row));
+  const byText = Map.groupBy(
     [...rows.keys()].filter(({ id }) => !isById || id === undefined),
     ({ row }) => textKey(row),
   );
@@ -203,7 +202,7 @@ export async function matchAddition(
   const mayDiffer = open.some(isSame.mayDiffer);
   const candidateKey = (row: Omit<DatasetRow, 'part'>): string =>
     `${patients.keyOf(row)}\0${mayDiffer ? '' : textKey(row)}`;
-  const candidates = groupBy(open, ({ row }) => candidateKey(row));
+  const candidates = Map.groupBy(open, ({ row }) => candidateKey(row));
   for (const stored of unmatched) {
     const found = candidates
       .get(candidateKey(stored))
@@ -213,7 +212,7 @@ export async function matchAddition(
     unmatched.delete(stored);
   }
   const copies = new Map<IncomingRow, PooledRow>();
-  for (const [text, [stored, ...twins]] of groupBy([...unmatched], textKey)) {
+  for (const [text, [stored, ...twins]] of Map.groupBy([...unmatched], textKey)) {
     const [copy, ...others] = byText.get(text) ?? [];
     if (!stored || !copy || rows.get(copy) || twins.length + others.length > 0 || !isDistinctive(text)) continue;
     if (copy.row.person !== null) copies.set(copy, stored);

@@ -3,7 +3,6 @@
 
 import type { AdditionSummary } from '../../../common/schemas/datasets/additions.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { Registry } from '../affected-runs.ts';
 import { tableVersions } from '../versions/earlier-imports.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
@@ -38,8 +37,8 @@ export async function lettersAt({ datasets }: Store, card: DatasetCard, rows: re
 
 async function sameLettersIn(store: Store, card: DatasetCard, { leaving }: Source, isSameSystem: boolean) {
   const patients = new MergedPatients(store, card.dataset);
-  const byResource = groupBy(leaving, ({ resource }) => resource);
-  const byText = groupBy(leaving, textKey);
+  const byResource = Map.groupBy(leaving, ({ resource }) => resource);
+  const byText = Map.groupBy(leaving, textKey);
   const rows: number[] = [];
   for await (const stored of leaving.length === 0 ? [] : store.datasets.allRows(card)) {
     const isOfPatient = (letter: PooledRow): boolean => stored.person !== null && patients.areSame(letter, stored);

@@ -6,7 +6,6 @@ import { type DatasetFile, type FileRemoval, datasetFileSchema } from '../../../
 import { type DatasetCard, type DatasetRow, importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
 import { hasOffsets } from '../../../common/schemas/tasks/index.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
 import { effectOnRuns, runsThatRead } from '../affected-runs.ts';
 import { revokeFile } from '../consent/file-decisions.ts';
@@ -112,7 +111,7 @@ function inheritedVersions({ vault }: HospitalData, { card: { dataset }, file, k
     latest && latest.file.number > file.number ? latest : [],
   );
   return Array.from(
-    groupBy(repeated, (latest) => latest.file.id),
+    Map.groupBy(repeated, (latest) => latest.file.id),
     ([heir, letters]) => ({
       dataset,
       file: heir,

@@ -1,7 +1,6 @@
 // Finds the new rows that nearly equal a stored letter of the same patient, where no record ID tells them apart. Such a row may be a
 // correction or a later letter from the same template, so the user decides.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { AdditionChoices, AdditionSummary } from '../../../common/schemas/datasets/additions.ts';
 import { readableMarks } from '../consent/known-patients.ts';
 import { textMark } from '../row-marks.ts';
@@ -15,13 +14,13 @@ import { ancestorsOf } from './table-lineage.ts';
 /** Pairs each new row with at most one stored letter, the most similar ones first. */
 function similarPairs({ patients }: AdditionContext, matched: Matched, rows: Matched['rows']): KnownLetter[] {
   const taken = new Set(rows.values());
-  const storedOf = groupBy(
+  const storedOf = Map.groupBy(
     [...matched.unmatched].filter((stored) => stored.person !== null && !taken.has(stored)),
     (stored) => patients.keyOf(stored),
   );
   const added = [...rows].flatMap(([incoming, stored]) => (stored ? [] : incoming));
   const pairs: (KnownLetter & { readonly shared: number })[] = [];
-  for (const [patient, own] of groupBy(added, ({ row }) => patients.keyOf(row))) {
+  for (const [patient, own] of Map.groupBy(added, ({ row }) => patients.keyOf(row))) {
     const candidates = (storedOf.get(patient) ?? []).map((stored) => ({ stored, words: wordPairsOf(stored) }));
     for (const incoming of candidates.length === 0 ? [] : own) {
       const incomingWords = wordPairsOf(incoming.row);

@@ -1,6 +1,5 @@
 // Applies one reading to a scanned file: it builds the request to the register, and decides which rows may be stored.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { ConsentReading } from '../../../common/schemas/datasets/consent-reading.ts';
 import {
   type ConsentStatus,
@@ -64,7 +63,7 @@ function decisionsIn({ scan }: ScannedFile, reading: ConsentReading): AppliedRea
   const all = sourcesOf(reading).flatMap((source) =>
     Array.from(scan.watch.sources.get(source)?.patients ?? [], ([key, decision]) => ({ ...decision, key, source })),
   );
-  return [...groupBy(all, ({ key }) => key).values()].flatMap((own) => prevailingOf(own) ?? []);
+  return [...Map.groupBy(all, ({ key }) => key).values()].flatMap((own) => prevailingOf(own) ?? []);
 }
 
 export const sourceIn = (column: string, fileName?: string): DecisionSource =>
@@ -75,9 +74,9 @@ function statementsOf(
   { columns }: ConsentReading,
   decisions: AppliedReading['decisions'],
 ): Statement[] {
-  return [...groupBy(decisions, ({ source }) => source)].flatMap(([column, ofSource]) =>
+  return [...Map.groupBy(decisions, ({ source }) => source)].flatMap(([column, ofSource]) =>
     Array.from(
-      groupBy(ofSource, ({ decision }) => decision),
+      Map.groupBy(ofSource, ({ decision }) => decision),
       ([decision, own]): Statement => {
         // An empty cell in a date column may hide an old consent, which the file's date must not make recent.
         const hasDateColumn = columns?.some((one) => one.column === column && one.dateColumn !== undefined);

@@ -2,7 +2,6 @@
 
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { type Doubt, permitsUse } from '../../../common/schemas/datasets/patient-consent.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { type Registry, runsThatRead } from '../affected-runs.ts';
 import type { RowMark } from '../row-marks.ts';
@@ -41,7 +40,7 @@ function movedRows({ before, after }: Gates, { card, marks }: KnownPatients) {
 function distinctLetters(ofDatasets: readonly (readonly RowMark[])[]): number {
   const copies = new Map<string, number>();
   for (const marks of ofDatasets)
-    for (const [key, { length }] of groupBy(marks, ({ person, text }) => `${person} ${text}`))
+    for (const [key, { length }] of Map.groupBy(marks, ({ person, text }) => `${person} ${text}`))
       copies.set(key, Math.max(length, copies.get(key) ?? 0));
   return sumOf([...copies.values()]);
 }
@@ -62,7 +61,7 @@ export async function effectOnRows(
   const foundIn: string[] = [];
   const doubts: Doubt[] = [];
   const runs = new Map<string, readonly string[]>();
-  for (const [dataset, imports] of groupBy(known, (one) => one.dataset)) {
+  for (const [dataset, imports] of Map.groupBy(known, (one) => one.dataset)) {
     const gates = gatesOf(dataset);
     const { before, after } = gates;
     if (before.isEmpty && after.isEmpty) continue;

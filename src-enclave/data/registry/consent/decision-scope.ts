@@ -1,6 +1,5 @@
 // Decides to which datasets a request's decisions apply. Where that cannot be known, the request is refused with a question.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { type Decision, type DecisionScope, hospitalIdKind } from '../../../common/schemas/datasets/patient-consent.ts';
 import type { KnownPatients } from './known-patients.ts';
@@ -75,7 +74,7 @@ export function scopesOfFound(
     if (idKinds.length > 1) throw failureFor('option-invalid', 'severalIdKinds', { idKinds });
   }
   const ofUnmatched = found.size < positions.length ? scopeOfUnmatched(register, known, matched, decision) : everywhere;
-  return groupBy(positions, (at) => {
+  return Map.groupBy(positions, (at) => {
     const [dataset = matched[0]] = found.get(at) ?? [];
     return scopes.get(dataset && register.idKindOf(dataset)) ?? ofUnmatched;
   });

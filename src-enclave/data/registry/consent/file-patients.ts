@@ -1,7 +1,6 @@
 // Finds the register's patients among the new patients of a file: under another spelling of their ID, and in another question about the
 // same letters.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { type DataNote, noteOf } from '../../../common/i18n/note-messages.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import type { DatasetRegistry } from '../datasets.ts';
@@ -66,7 +65,7 @@ export async function withSameLetter({ datasets }: Store, other: KnownPatients, 
   }
   // A standard text, which the file repeats, can come with the same ID by chance.
   const personal = letters.filter(({ first }) => (shortTexts.get(first) ?? 1) === 1);
-  const byHash = groupBy(personal, ({ hash }) => hash);
+  const byHash = Map.groupBy(personal, ({ hash }) => hash);
   const compare = async (): Promise<void> => {
     for await (const stored of datasets.allRows(other.card))
       for (const { person, first } of ownHashes(stored).flatMap((hash) => byHash.get(hash) ?? []))

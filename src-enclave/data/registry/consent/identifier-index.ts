@@ -1,7 +1,6 @@
 // Knows the further IDs of one dataset's FHIR patients, such as their hospital numbers. Unlike a link, an identifier merges nobody, because
 // two patients may share one: a placeholder, a family's insurance number, or the same digits in two systems.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { Identifiers } from './register-content.ts';
 
 type Pairs = Readonly<Identifiers['pairs']>;
@@ -20,12 +19,12 @@ export class IdentifierIndex {
   }
 
   identifiersOf(patient: number): number[] {
-    this.#byPatient ??= groupBy(this.pairs, ([own]) => own);
+    this.#byPatient ??= Map.groupBy(this.pairs, ([own]) => own);
     return this.#byPatient.get(patient)?.map(([, identifier]) => identifier) ?? [];
   }
 
   patientsWith(identifier: number): number[] {
-    this.#byIdentifier ??= groupBy(this.pairs, ([, own]) => own);
+    this.#byIdentifier ??= Map.groupBy(this.pairs, ([, own]) => own);
     return this.#byIdentifier.get(identifier)?.map(([patient]) => patient) ?? [];
   }
 

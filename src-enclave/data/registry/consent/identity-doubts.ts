@@ -1,6 +1,5 @@
 // Raises a question if one ID of a request means several patients, or if the request makes implausibly many IDs into one patient.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { Doubt } from '../../../common/schemas/datasets/patient-consent.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import { SpellingHashes } from '../key-spellings.ts';
@@ -34,7 +33,7 @@ function largestMerge(vault: Vault, draft: DraftChange, request: RegisterRequest
   if (merged.length === 0) return 0;
   const ids = new Set([...merged, ...draft.reached.flatMap(({ written }) => [...written])].filter((id) => id !== null));
   const sizes = gates.flatMap(({ before, after }) =>
-    [...groupBy([...ids], (hash) => after.groups.keyOf(hash)).values()]
+    [...Map.groupBy([...ids], (hash) => after.groups.keyOf(hash)).values()]
       .filter((group) => new Set(group.map((hash) => before.groups.keyOf(hash))).size > 1)
       .map(({ length }) => length),
   );

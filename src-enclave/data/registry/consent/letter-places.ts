@@ -1,6 +1,5 @@
 // Names patients by the file and row of a stored letter, because the register has no patient IDs. No text leaves this file.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { LetterPlaces } from '../../../common/schemas/datasets/patient-consent.ts';
 import { fileOfRow, filesOf, sourceRowOf } from '../additions/dataset-files.ts';
@@ -35,7 +34,7 @@ export async function letterPlaces(
     if (positions.size > 0) places.push((await placesIn(store, card, positions).catch(nullIfUnreadable)) ?? []);
   }
   return Array.from(
-    groupBy(places.flat(), ({ fileName }) => fileName),
+    Map.groupBy(places.flat(), ({ fileName }) => fileName),
     ([fileName, own]) => ({ fileName, rows: own.map(({ row }) => row) }),
   );
 }

@@ -1,6 +1,5 @@
 // Finds one patient's decisions, letters and models for a steward. The audit log records that somebody was looked up, but not who.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { PatientLookup, RecordedDecision } from '../../../common/schemas/datasets/patient-consent.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
@@ -37,7 +36,7 @@ export async function lookUpPatient(data: Stores, id: string): Promise<PatientLo
   const register = datasets.consent.register.with(inferredNumberings(datasets.consent.register, known));
   const decisions: PatientDecision[] = [];
   const found: PatientLookup['datasets'] = [];
-  for (const [dataset, imports] of groupBy(known, (one) => one.dataset)) {
+  for (const [dataset, imports] of Map.groupBy(known, (one) => one.dataset)) {
     const gate = datasets.consent.gateOf(dataset);
     const spelt = gate.meantBy([...search.hashesAt(0), ...imports.flatMap((one) => search.findIn(one).pairs.flat())]);
     const newest = imports.find((one) => spelt.some((hash) => one.hashes.has(hash)));

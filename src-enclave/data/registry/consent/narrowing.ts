@@ -2,7 +2,6 @@
 // source, dates and certificate.
 
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { DecisionScope } from '../../../common/schemas/datasets/patient-consent.ts';
 import { keyOf, packHashes, type RegisterItem } from './register-content.ts';
 import type { Register } from './register.ts';
@@ -23,7 +22,7 @@ export function narrowedRefusals(
     .flatMap((hash) => register.decisionsUnder(hash).map((decision) => ({ ...decision, hash })))
     .filter(({ entry }) => entry.decision === 'refused' && gate.entries.has(entry))
     .filter(({ entry }) => entry.scope.kind !== 'dataset' && !isDeepStrictEqual(entry.scope, scope));
-  return [...groupBy(refusals, ({ entry }) => entry)].flatMap(([entry, own]): RegisterItem[] => {
+  return [...Map.groupBy(refusals, ({ entry }) => entry)].flatMap(([entry, own]): RegisterItem[] => {
     const { isRepetition: _isRepetition, ...original } = entry;
     const sorted = own.toSorted((one, other) => one.hash - other.hash);
     const patients = packHashes(sorted.map(({ hash }) => hash));

@@ -1,7 +1,6 @@
 // Turns a statement into the register's entries. What a nightly file only repeats is not recorded again.
 
 import { sha256Hex } from '../../../common/base/digest.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { DecisionScope } from '../../../common/schemas/datasets/patient-consent.ts';
 import { datasetOf, isKeepList, packHashes, type Entry, type FileStatement } from './register-content.ts';
 import type { Statement } from './register-request.ts';
@@ -99,7 +98,7 @@ export function newEntries(
     if (equal.length === 1) return 'new';
     return decision === 'refused' ? 'shared' : 'known';
   };
-  return [...groupBy(positions, noveltyAt)].flatMap(([novelty, own]): Entry[] => {
+  return [...Map.groupBy(positions, noveltyAt)].flatMap(([novelty, own]): Entry[] => {
     if (novelty === 'known') return [];
     const entry: Entry = { ...common, ...marks[novelty], patients: packHashes(own.flatMap((at) => hashesAt(at))) };
     if (entry.isRepetition || !hasOwnDates) return [entry];

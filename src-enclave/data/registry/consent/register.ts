@@ -1,7 +1,6 @@
 // The register of patients' decisions in memory (docs/decisions/0057). It is immutable, so a change can be previewed on a copy.
 
 import { assertNever } from '../../../common/base/expect.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { type DecisionScope, hospitalIdKind, ownIdKind } from '../../../common/schemas/datasets/patient-consent.ts';
 import { IdentifierIndex } from './identifier-index.ts';
 import {
@@ -54,7 +53,7 @@ export class Register {
       if (item.kind === 'numbering' && item.recordedAtMs >= (this.numberingOf(item.dataset)?.recordedAtMs ?? 0))
         this.#numberings.set(this.originOf(item.dataset), item);
     const identifiers = items.filter((item) => item.kind === 'identifiers');
-    for (const [dataset, own] of groupBy(identifiers, (item) => this.originOf(item.dataset))) {
+    for (const [dataset, own] of Map.groupBy(identifiers, (item) => this.originOf(item.dataset))) {
       const known = base?.identifiers.get(dataset);
       const isSame = known?.items.length === own.length && own.every((item, at) => item === known.items[at]);
       this.identifiers.set(dataset, isSame ? known : new IdentifierIndex(own));
@@ -180,7 +179,7 @@ export class Register {
       item.kind === 'revocation' ? item.keys.map((key) => ({ key, patients: item.patients })) : [],
     );
     if (revocations.length === 0) return items;
-    const byKey = groupBy(revocations, ({ key }) => key);
+    const byKey = Map.groupBy(revocations, ({ key }) => key);
     return items.filter((item) => {
       if (item.kind !== 'entry' && item.kind !== 'statement') return true;
       const own = byKey.get(keyOf(item)) ?? [];

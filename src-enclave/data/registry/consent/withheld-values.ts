@@ -4,7 +4,6 @@
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { type TableOwner, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import type { DatasetRegistry } from '../datasets.ts';
@@ -76,7 +75,7 @@ function deleteIds(vault: Vault, card: TableOwner, rows: readonly number[]): voi
 function withhold(vault: Vault, card: TableOwner, rows: readonly number[]): void {
   const { database } = vault;
   const where = rowsIn(card, rows);
-  const entered = groupBy(
+  const entered = Map.groupBy(
     keptTables.flatMap((table) =>
       database.all(`select * from ${table} ${ofRows}`, where, cellsSchema).map((cells) => ({ table, cells })),
     ),

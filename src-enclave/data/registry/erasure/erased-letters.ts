@@ -1,7 +1,6 @@
 // Recognises an erased letter in a later file, by the hashes that the erasure has kept.
 
 import { hash } from 'node:crypto';
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
 import type { Registry } from '../affected-runs.ts';
@@ -61,13 +60,13 @@ type IsErased = (row: Pick<DatasetRow, 'first' | 'second' | 'person' | 'stored'>
  */
 export async function erasedLetterTest(store: Store, dataset: string): Promise<IsErased | null> {
   const gate = store.datasets.consent.gateOf(dataset);
-  const erased = groupBy(erasedLetters(store, dataset), ({ person }) => person);
+  const erased = Map.groupBy(erasedLetters(store, dataset), ({ person }) => person);
   if (erased.size === 0) return null;
   const [card] = tableVersions(store, dataset);
   const marks = (card && (await readableMarks(store, card))) ?? [];
   const removed = card && gate.removedRows(card, marks);
   const records = card && recordMarks(store, card);
-  const stored = groupBy(
+  const stored = Map.groupBy(
     marks.flatMap(({ person, text }, row) => (removed?.has(row) ? [] : { person, text, record: records?.get(row) })),
     ({ person }) => person,
   );

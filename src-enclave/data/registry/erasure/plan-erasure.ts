@@ -1,6 +1,5 @@
 // Finds the rows to erase in every version of every dataset concerned. It reads row marks, and stores nothing.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { type DatasetCard, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { ErasureRequest, ErasureSummary } from '../../../common/schemas/datasets/erasure.ts';
@@ -31,7 +30,7 @@ const tableKey = (card: DatasetCard): string => `${card.dataset} ${layoutOf(card
 /** Returns the register's items for these rows, with every text and patient that they have had in the versions of their table. */
 async function itemsOf(data: Stores, removals: Removals): Promise<Removal[]> {
   const items: Removal[] = [];
-  for (const [key, own] of groupBy(removals, ({ card }) => tableKey(card))) {
+  for (const [key, own] of Map.groupBy(removals, ({ card }) => tableKey(card))) {
     const positions = new Set(own.flatMap(({ rows }) => rows));
     const card = own[0]?.card;
     if (card === undefined || positions.size === 0) continue;

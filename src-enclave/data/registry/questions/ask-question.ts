@@ -1,7 +1,6 @@
 // Registers a further question about a dataset's letters. The new dataset has the usable letters with their redaction, record IDs and sets,
 // and reads later files in the same way. The register applies every patient's decision to both (docs/decisions/0061).
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { type DatasetCard, type DatasetRow, isSignedOff } from '../../../common/schemas/datasets/dataset.ts';
 import { answerProblem, labelKeys, toLabelSchema } from '../../../common/schemas/datasets/labelling.ts';
@@ -73,7 +72,7 @@ async function writeVersions(table: DatasetTable, base: DatasetCard, outcomes: R
   const files = filesOf(data, source);
   const letters: JoinedRow[] = [];
   for await (const letter of table.rows()) letters.push(letter);
-  const byFile = groupBy(letters, (letter) => fileOfRow(files, letter.source) ?? files[0]);
+  const byFile = Map.groupBy(letters, (letter) => fileOfRow(files, letter.source) ?? files[0]);
   const filled = files.filter((file) => byFile.has(file));
   const lettersOf = { ...originOf(data, source), fileTimes: filled.map(({ atMs }) => atMs) };
   const tally = new ContentTally(base.task, base.labels);

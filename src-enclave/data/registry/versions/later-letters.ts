@@ -1,7 +1,6 @@
 // Compares a new import of a dataset with what the files that were added since its last import have brought. The new version replaces all
 // rows, so an old file would drop those letters and undo their corrections.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import type { SplitFacts } from '../../../common/schemas/datasets/import-facts.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
@@ -62,9 +61,9 @@ export async function laterLetters(store: Store, draft: Draft, unstored: readonl
   const letters: (NewRow & { row: number })[] = [];
   for await (const letter of store.datasets.rows(card))
     if (added.has(letter.row) && !refusers.has(patients.keyOf(letter))) letters.push(texts.keep(letter));
-  const byText = groupBy(letters, textMark);
-  const byId = groupBy(letters, ({ row }) => ids.get(row));
-  const byPatient = groupBy(letters, (letter) => patients.keyOf(letter));
+  const byText = Map.groupBy(letters, textMark);
+  const byId = Map.groupBy(letters, ({ row }) => ids.get(row));
+  const byPatient = Map.groupBy(letters, (letter) => patients.keyOf(letter));
   const open = new Map(letters.map(({ row }): [number, 'missing' | 'changed'] => [row, 'missing']));
   return {
     see: (redacted: NewRow, original: Texts & { readonly id?: string | undefined }): void => {

@@ -2,7 +2,6 @@
 // it can be repeated at any time. It never replaces what a person entered in the newest import, and never changes an earlier version.
 
 import { Failure } from '../../../common/base/failure.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { EarlierValues, LeftReason } from '../../../common/schemas/datasets/earlier-values.ts';
@@ -70,8 +69,8 @@ function reportOf(planned: readonly Planned[]): EarlierValues {
   const copied = new Map(
     planned.filter(({ write }) => write !== undefined).map(({ target, isMoved }) => [target, isMoved]),
   );
-  const left = [...groupBy(planned, ({ version }) => version)].flatMap(([version, own]) =>
-    [...groupBy(own, (one): LeftReason | undefined => one.left)].flatMap(([reason, { length }]) =>
+  const left = [...Map.groupBy(planned, ({ version }) => version)].flatMap(([version, own]) =>
+    [...Map.groupBy(own, (one): LeftReason | undefined => one.left)].flatMap(([reason, { length }]) =>
       reason === undefined ? [] : { version, reason, rows: length },
     ),
   );

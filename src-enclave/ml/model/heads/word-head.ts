@@ -4,7 +4,6 @@
 
 import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { wordLists, type WordSource } from './word-scopes.ts';
 
 /** Terms are whole numbers that float32 holds exactly, because all tensors of an adapter are float32. */
@@ -137,7 +136,7 @@ export function countTerms(
   for (const [number, text] of texts.entries())
     for (const [scope, words] of wordLists(text, isScoped).entries()) {
       const seed = ((number + 2 * scope) * (isSalted ? salt : 1)) >>> 0;
-      for (const [word, all] of groupBy(words, (one) => one))
+      for (const [word, all] of Map.groupBy(words, (one) => one))
         counted(kind === 'words' ? [crc32(word, seed)] : gramsOf(word, seed), counts, all.length);
     }
   return counts;

@@ -3,7 +3,6 @@
 import { minCellSize } from '../../../common/schemas/datasets/small-cells.ts';
 import type { Metrics } from '../../../common/schemas/results/run-events.ts';
 import { confidentThreshold } from '../../../common/schemas/results/confidence-intervals.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { caseFigures } from '../../../common/schemas/results/case-figures.ts';
 import type { CaseFigures } from '../../../common/schemas/results/metrics.ts';
 import { designEffectOf, rowsByPatient, type OfPerson } from '../../training/evaluation/clustering.ts';
@@ -57,7 +56,7 @@ export function byGroup(
   answers: readonly ScoredPrediction[],
   positive: Positive | null = null,
 ): Pick<Metrics, 'groups'> {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     answers.filter(({ group }) => group !== undefined),
     ({ group = '' }) => group,
   );

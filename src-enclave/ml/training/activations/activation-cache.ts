@@ -1,7 +1,6 @@
 // Caches the hidden states that the frozen lower layers produce. They are computed once for each text and kept in memory for all epochs.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { Executor } from '../../engine/executor.ts';
 import { RemoteExecutor } from '../../engine/remote/remote-executor.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
@@ -39,7 +38,7 @@ class CachedStates implements CutStates {
     this.#front = front;
     this.cut = cut;
     for (const part of parts)
-      for (const alike of groupBy(part.flatMap(windowsOf), ({ ids }) => gridLength(ids.length)).values()) {
+      for (const alike of Map.groupBy(part.flatMap(windowsOf), ({ ids }) => gridLength(ids.length)).values()) {
         const wanted = new Set(alike);
         for (const text of alike) this.#missing.set(text, wanted);
       }

@@ -2,7 +2,6 @@
 // share to within one row. A fit that can weight its rows also gets a minimum number from each rare group, with weights that restore the
 // group's share (inverse probability weighting).
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { evenlySpread } from '../evaluation/evaluation.ts';
 
 /**
@@ -18,7 +17,7 @@ export function stratifiedSample(
   const counts: number[] = [];
   for (const own of labels) for (const label of own) counts[label] = (counts[label] ?? 0) + 1;
   const rarestOf = (row: number) => labels[row]?.toSorted((a, b) => (counts[a] ?? 0) - (counts[b] ?? 0) || a - b)[0];
-  const groups = [...groupBy([...labels.keys()], rarestOf).values()].sort((a, b) => a.length - b.length);
+  const groups = [...Map.groupBy([...labels.keys()], rarestOf).values()].sort((a, b) => a.length - b.length);
   const least = Math.min(minRows, Math.floor(limit / 2 / groups.length));
   const rare: (readonly number[])[] = [];
   let [room, rest] = [limit, labels.length];

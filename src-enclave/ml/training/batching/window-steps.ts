@@ -4,7 +4,6 @@
 // text's length.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { pooledCrossEntropy } from '../../model/heads/window-pooling.ts';
 import { gridLength, type BatchInputs } from './collate.ts';
 import type { EncodedText } from './encode.ts';
@@ -19,7 +18,7 @@ const negligible = { ofWholeTexts: 0.05, ofKeyPassages: 0.1 };
 
 /** Batches windows of the same padded length, so that a window's result does not depend on which other windows are requested. */
 function windowBatches(windows: readonly EncodedText[]): readonly (readonly EncodedText[])[] {
-  return [...groupBy(windows, ({ ids }) => gridLength(ids.length)).values()].flatMap((alike) =>
+  return [...Map.groupBy(windows, ({ ids }) => gridLength(ids.length)).values()].flatMap((alike) =>
     Array.from({ length: Math.ceil(alike.length / windowsAtOnce) }, (_, batch) =>
       alike.slice(batch * windowsAtOnce, (batch + 1) * windowsAtOnce),
     ),

@@ -3,7 +3,6 @@
 // arXiv 1701.05964) on the scale of logits. It rises strictly, so it changes no ranking.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import type { CalibrationCurve } from '../../../common/schemas/results/decision.ts';
@@ -58,7 +57,7 @@ function pooled(blocks: readonly Block[]): readonly Block[] {
 
 /** Fits the curve on the Platt-scaled logits of all labels. Returns undefined unless it fits clearly better than they do (BIC). */
 export function fitCurve(logits: Histogram): CalibrationCurve | undefined {
-  const blocks = [...groupBy(logits, ({ score }) => Math.floor(2 * Math.max(-12, Math.min(12, score))))]
+  const blocks = [...Map.groupBy(logits, ({ score }) => Math.floor(2 * Math.max(-12, Math.min(12, score))))]
     .toSorted(([a], [b]) => a - b)
     .map(([, own]) => ({
       cases: sumBy(own, ({ isCase, rows }) => (isCase ? rows : 0)),

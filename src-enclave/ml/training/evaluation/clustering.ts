@@ -1,14 +1,13 @@
 // Several rows of one patient carry less information than as many patients. An interval allows for that through the design effect, the
 // factor by which the variance exceeds that of independent rows (Korn and Graubard, Survey Methodology 24, 1998).
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { meanOf, sumBy } from '../../../common/base/sums.ts';
 
 export type OfPerson = { readonly person?: string | undefined };
 
 /** Returns the indices of each patient's rows. A row without a patient ID counts as a patient of its own. */
 export const rowsByPatient = (rows: readonly OfPerson[]): readonly (readonly number[])[] => [
-  ...groupBy([...rows.keys()], (row) => rows[row]?.person ?? row).values(),
+  ...Map.groupBy([...rows.keys()], (row) => rows[row]?.person ?? row).values(),
 ];
 
 /** Returns the number of patients as a metric, or an empty object without patient IDs. */

@@ -1,7 +1,6 @@
 // Scores generated text whose reference is JSON: the share that is valid JSON, and the F1 of the values in each field. Each entry of a list
 // counts as one value of its field. Their order is ignored, and values are compared as in exact match.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import { isObject, listOf } from '../../../data/readers/json-value.ts';
 import { isSafeToQuote } from '../../../data/readers/safe-to-quote.ts';
@@ -64,7 +63,7 @@ export function jsonScores(pairs: readonly Pair[]): JsonScores | null {
     const { right, values } = countValues(rows, field);
     return values === 0 ? 0 : (2 * right) / values;
   };
-  const answersByField = groupBy(
+  const answersByField = Map.groupBy(
     rows.flatMap(({ wanted }) => [...new Set(wanted.map(({ field }) => field))]),
     (field) => field,
   );

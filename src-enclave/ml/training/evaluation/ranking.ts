@@ -1,7 +1,6 @@
 // Estimates how precise an AUROC is, from each patient's share in it (DeLong et al. 1988; for several rows of a patient, Obuchowski,
 // Biometrics 53, 1997). The interval is Newcombe's score interval, with its variance scaled to that estimate.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import { aurocInterval, modelVariance } from '../../../common/schemas/results/auroc.ts';
 import {
@@ -28,7 +27,7 @@ export type Ranking = Estimate & {
 function pairsWon(rows: readonly RankedRow[], cases: number): Float64Array {
   const won = new Float64Array(rows.length);
   let [casesAbove, othersBelow] = [cases, 0];
-  const byScore = groupBy([...rows.entries()], ([, { score }]) => score);
+  const byScore = Map.groupBy([...rows.entries()], ([, { score }]) => score);
   for (const [, tied] of [...byScore].toSorted(([a], [b]) => a - b)) {
     const tiedCases = tied.filter(([, { isCase }]) => isCase).length;
     const tiedOthers = tied.length - tiedCases;

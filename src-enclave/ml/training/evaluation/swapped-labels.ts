@@ -1,7 +1,6 @@
 // Detects labels that a hospital seems to have coded the other way round, from how a shared model ranks rows that it was not fitted on.
 // Predicted labels and label shares alone prove nothing, because they also differ at an honest hospital with other patients.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import { binaryAuroc } from './metrics.ts';
@@ -22,7 +21,7 @@ const minMajority = 0.15;
 /** Returns the AUROC within folds, and the z statistic of the stratified Mann-Whitney test. */
 function ranking(choices: readonly Choice[], model: number): { readonly auroc: number; readonly z: number } {
   let [excess, pairs, variance] = [0, 0, 0];
-  for (const rows of groupBy(choices, ({ fold }) => fold).values()) {
+  for (const rows of Map.groupBy(choices, ({ fold }) => fold).values()) {
     const truths = rows.map(({ isPositive }) => isPositive);
     const positives = sumBy(truths, Number);
     const own = positives * (rows.length - positives);
@@ -82,7 +81,7 @@ export function swappedLabels(
   const pairs = (classes * (classes - 1)) / 2;
   // A class of n rows cannot give a z beyond √(3n). Skipping such classes saves most pairs if there are many.
   const minRows = classes === 2 ? 1 : criticalZ(level, pairs) ** 2 / 3;
-  const groups = [...groupBy(rows, (row) => labelsOf(row)[0] ?? 0)].filter(([, own]) => own.length >= minRows);
+  const groups = [...Map.groupBy(rows, (row) => labelsOf(row)[0] ?? 0)].filter(([, own]) => own.length >= minRows);
   const swapped = groups.flatMap(([one, own], at) =>
     groups.slice(0, at).flatMap(([other, others]) => {
       const choices = [...own, ...others].map((row) => choice(row, one, other));

@@ -1,7 +1,6 @@
 // Adjusts the logits of a model that summarises. With plain greedy decoding, a small model falls into loops and drifts from its input
 // (Holtzman et al. 2020). The two strengths were chosen on held-out conversations (docs/reference/note-study.md).
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import { minRestatedShare, restatedShare } from '../grounding/restating.ts';
 
@@ -55,7 +54,7 @@ export function summaryAdjustment(
 }
 
 const countsOf = (ids: readonly number[]): ReadonlyMap<number, number> =>
-  new Map([...groupBy(ids, (id) => id)].map(([id, all]) => [id, all.length]));
+  new Map([...Map.groupBy(ids, (id) => id)].map(([id, all]) => [id, all.length]));
 
 /**
  * Adjusts the logits only while the response is prose that restates a long prompt. A word is penalised only beyond its count in the

@@ -1,6 +1,5 @@
 // Finds where an input mentions each word of a response, literally or by a synonym.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { dot, sumBy } from '../../../common/base/sums.ts';
 import { synonymPatternOf } from './glossary.ts';
 import type { Passage, Word } from './passages.ts';
@@ -42,7 +41,7 @@ export async function matchWords(
   input: readonly Passage[],
 ): Promise<readonly (readonly MatchedWord[])[]> {
   const given = input.flatMap((passage) => passage.words.map((word) => ({ word, passage })));
-  const byStem = groupBy(given, ({ word }) => word.stem);
+  const byStem = Map.groupBy(given, ({ word }) => word.stem);
   const stated = statements.map(({ words }) => words.filter(({ stem }) => stem !== null));
   const terms = await termsOf(stated.flat().map((word) => spelled([word])));
   const isClinical = (word: Word): boolean =>
@@ -75,7 +74,7 @@ export function sourceOf(words: readonly MatchedWord[]): Passage | null {
     return passages.map((passage) => ({ passage, weight: (isClinical ? 2 : 1) / Math.sqrt(passages.length) }));
   });
   const scored = Array.from(
-    groupBy(votes, ({ passage }) => passage),
+    Map.groupBy(votes, ({ passage }) => passage),
     ([passage, own]) => ({ passage, score: sumBy(own, ({ weight }) => weight) }),
   );
   return scored.toSorted((a, b) => b.score - a.score)[0]?.passage ?? null;

@@ -2,7 +2,6 @@
 // A letterhead then explains nothing that the intercept has not (docs/decisions/0052-hospitals-have-intercepts.md). It is never sent.
 // The server of a split study has the labels, and computes the intercepts itself.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import { isForManyLabels, revisionFor } from '../../../common/wire/linear-sums.ts';
 import { hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';
 import type { EncodedText } from '../batching/encode.ts';
@@ -50,7 +49,7 @@ function interceptsOf(outputs: Outputs, train: readonly Targeted[], prior: Array
   });
 }
 
-const byHospital = (texts: readonly EncodedText[]) => [...groupBy(texts, ({ hospital }) => hospital)];
+const byHospital = (texts: readonly EncodedText[]) => [...Map.groupBy(texts, ({ hospital }) => hospital)];
 
 export type InterceptGroup = { readonly intercepts: Float64Array | null; readonly rows: readonly number[] };
 
@@ -63,7 +62,7 @@ export function interceptGroups(
   if (prior === null || texts.length === 0) return [{ intercepts: null, rows: [...texts.keys()] }];
   const all = byHospital(train).map(([hospital, own]) => [hospital, interceptsOf(outputs, own, prior)] as const);
   const nonZero = new Map(all.filter(([, intercepts]) => intercepts.some(Boolean)));
-  const groups = groupBy([...texts.keys()], (row) => nonZero.get(texts[row]?.hospital) ?? null);
+  const groups = Map.groupBy([...texts.keys()], (row) => nonZero.get(texts[row]?.hospital) ?? null);
   return [...groups].map(([intercepts, rows]) => ({ intercepts, rows }));
 }
 

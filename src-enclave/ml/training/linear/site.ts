@@ -5,7 +5,6 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { assertNever, expectDefined } from '../../../common/base/expect.ts';
 import { throwIfCancelled } from '../../../common/base/failure.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { listInParallel, mapInParallel, sumInParallel } from '../../../common/base/parallel/in-parallel.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
@@ -95,7 +94,7 @@ export const foldOf = ({ fold, person, ids }: EncodedText): number =>
   fold ?? crc32(person ?? Int32Array.from(ids)) % folds;
 /** Groups rows by person. A row without a known person counts as a person of its own. */
 const byPerson = <Row extends { readonly person?: string | undefined }>(rows: readonly Row[]) => [
-  ...groupBy(rows, (row) => row.person ?? row).values(),
+  ...Map.groupBy(rows, (row) => row.person ?? row).values(),
 ];
 const filledOf = ({ filled }: EncodedText) => expectDefined(filled, 'filled form');
 
@@ -288,7 +287,7 @@ export class BagSite {
     return {
       form,
       letters: await this.#remembered('letters', [], read),
-      people: () => [...groupBy([...train.keys()], (row) => train[row]?.person ?? row).values()],
+      people: () => [...Map.groupBy([...train.keys()], (row) => train[row]?.person ?? row).values()],
       progress: this.#progress,
       remembered: this.#remembered.bind(this),
       each: this.#each.bind(this),

@@ -3,7 +3,6 @@
 
 import { X509Certificate } from 'node:crypto';
 import { rootCertificates, type TLSSocket } from 'node:tls';
-import { groupBy } from '../../../common/base/group-by.ts';
 
 export type TlsFacts = {
   /** OpenSSL's or Node's code for why the certificate was rejected. Null if it was accepted. */
@@ -22,7 +21,7 @@ let roots: ReadonlyMap<string, readonly X509Certificate[]> | null = null;
 
 /** Returns Node's bundled roots by subject. They are parsed on first use, because parsing over a hundred certificates takes a moment. */
 function bundledRoots(): ReadonlyMap<string, readonly X509Certificate[]> {
-  roots ??= groupBy(
+  roots ??= Map.groupBy(
     rootCertificates.map((pem) => new X509Certificate(pem)),
     ({ subject }) => subject,
   );

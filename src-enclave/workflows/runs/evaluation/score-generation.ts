@@ -2,7 +2,6 @@
 // truncated to the length used in training.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
 import { messagesIn, responseIn } from '../../../data/rows/conversation.ts';
 import type { Example, TaskDataset } from '../../../data/rows/task-data.ts';
@@ -33,7 +32,9 @@ export type TextToAnswer = EncodedText & { readonly trivial?: Trivial };
  */
 function commonestResponse(examples: readonly Example[]): string | null {
   const responses = examples.map(({ answer }) => responseIn(answer ?? '').content);
-  const [commonest = []] = [...groupBy(responses, normaliseAnswer).values()].toSorted((a, b) => b.length - a.length);
+  const [commonest = []] = [...Map.groupBy(responses, normaliseAnswer).values()].toSorted(
+    (a, b) => b.length - a.length,
+  );
   return commonest[1] ?? null;
 }
 

@@ -1,7 +1,6 @@
 // Chooses the next row to label. Each part of the split is labelled in proportion to its size. Only training rows are chosen by
 // priority, so the labelled validation and test rows remain a random sample of their part whenever labelling stops.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 
 type Pooled = Pick<DatasetRow, 'part'> & { readonly row: number };
@@ -16,7 +15,7 @@ export function nextRow<Row extends Pooled>(
   answered: { readonly has: (row: number) => boolean },
   priorities: ReadonlyMap<number, number>,
 ): { readonly next: Row; readonly isProposed: boolean } | null {
-  const [behind] = [...groupBy(pool, ({ part }) => part).values()]
+  const [behind] = [...Map.groupBy(pool, ({ part }) => part).values()]
     .map((rows) => ({ all: rows.length, open: rows.filter(({ row }) => !answered.has(row)) }))
     .filter(({ open }) => open.length > 0)
     .map(({ all, open }) => ({ open, done: (all - open.length + 0.5) / all }))

@@ -1,6 +1,5 @@
 // Compares the saved lines of an unfinished table with the same lines computed again, to decide whether the table can be continued.
 
-import { groupBy } from '../../../common/base/group-by.ts';
 import type { TableWriter } from './table-formats.ts';
 
 /** Allows for the rounding of another processor or number of threads. */
@@ -14,7 +13,7 @@ export function containsLines(saved: string, computed: string, writer: Pick<Tabl
       words: line.replaceAll(number, '0'),
       numbers: (line.match(number) ?? []).map((digits) => Number(digits.replace(',', '.'))),
     }));
-  const candidates = groupBy(parse(saved), ({ words }) => words);
+  const candidates = Map.groupBy(parse(saved), ({ words }) => words);
   const isClose = (one: number, other = Number.NaN): boolean => one === other || Math.abs(one - other) <= tolerance;
   return parse(computed)
     .filter(({ words }) => words !== '')

@@ -11,7 +11,6 @@ import { dataFolders } from '../../../common/base/data-root.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import { groupBy } from '../../../common/base/group-by.ts';
 import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
 import { asksSameQuestion, modelIdOf } from '../../../data/registry/table/model-in-use.ts';
@@ -43,7 +42,7 @@ export function modelsOfDataset(
   dataset: string,
 ): (DatasetModel & { readonly run: string })[] {
   const newest = data.datasets.version(dataset, null).card;
-  return [...groupBy(data.datasets.usesOf(dataset), ({ run }) => run)]
+  return [...Map.groupBy(data.datasets.usesOf(dataset), ({ run }) => run)]
     .flatMap(([run, uses], place) => {
       const { kind, version, startedAtMs, rowsUsed } = expectDefined(uses.at(-1), 'use');
       const model = {

@@ -1,6 +1,5 @@
 // Reads the cells of a filled form's table. Messages name the field and never quote a cell.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { dateOrderIn, findDates, type DateOrder } from './dates.ts';
 import { comparable } from './comparable.ts';
 import { maxDecimals, optionsOf, type Field, type FieldValue, type Options } from './form.ts';
@@ -110,7 +109,7 @@ function looseKey(cell: string): string {
 function optionFinder(options: Options, column: readonly string[]): (cell: string) => string | undefined {
   const by = (keyOf: (option: Options[number]) => string) => {
     const exact = new Map(options.map((option) => [comparable(keyOf(option)), option.label]));
-    const loose = groupBy(options, (option) => looseKey(keyOf(option)));
+    const loose = Map.groupBy(options, (option) => looseKey(keyOf(option)));
     return (cell: string): string | undefined => {
       const [only, other] = loose.get(looseKey(cell)) ?? [];
       return exact.get(comparable(cell)) ?? (other ? undefined : only?.label);

@@ -1,6 +1,5 @@
 // Determines the unit of a number field from the words of its schema, or from the letters in which its values occur.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { sumBy } from '../../../base/sums.ts';
 import { minShownCount } from '../../study/count-terms.ts';
 import { findNumbers } from './numbers.ts';
@@ -134,9 +133,9 @@ export function unitInLetters(rows: readonly ValueInLetter[]): string | undefine
       ? { person: person || row, written, weight, size: `${unit.dimension} ${unit.factor.toPrecision(6)}` }
       : [];
   });
-  const [usual = []] = [...groupBy(found, ({ size }) => size).values()].toSorted((a, b) => b.length - a.length);
+  const [usual = []] = [...Map.groupBy(found, ({ size }) => size).values()].toSorted((a, b) => b.length - a.length);
   const isCommon = 4 * sumBy(usual, ({ weight }) => weight) >= read.length && usual.length >= 0.8 * found.length;
   // A unit from the letters is stored in the model, so enough people must have it.
   if (!isCommon || new Set(usual.map(({ person }) => person)).size < minShownCount) return undefined;
-  return [...groupBy(usual, ({ written }) => written)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
+  return [...Map.groupBy(usual, ({ written }) => written)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }

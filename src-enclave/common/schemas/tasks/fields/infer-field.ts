@@ -1,6 +1,5 @@
 // Infers a field from the cells of its column. Messages name the field and never quote a cell.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { sharedFailure } from '../../../i18n/shared-failure.ts';
 import { datesIn, notationOf, numbersIn, statedCells, yesOrNo } from './cells.ts';
 import { comparable } from './comparable.ts';
@@ -65,7 +64,7 @@ export function inferField(name: string, column: readonly string[], rows: readon
     const decimals = decimalsNeeded(numeric.flatMap(({ numbers }) => numbers)) ?? 0;
     return { name, type: 'number', ...(unit !== undefined && { unit }), decimals, hasFreeDecimals: true };
   }
-  const groups = [...groupBy(stated, ({ cell }) => comparable(cell)).values()];
+  const groups = [...Map.groupBy(stated, ({ cell }) => comparable(cell)).values()];
   if (groups.length > maxInferredOptions || groups.some((group) => peopleIn(group) < minPeople))
     return { name, type: 'text' };
   const labels = groups.map(([first]) => first?.cell ?? '');

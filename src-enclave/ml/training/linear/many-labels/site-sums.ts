@@ -2,7 +2,6 @@
 // the size rows × labels is kept in memory.
 
 import { expectDefined } from '../../../../common/base/expect.ts';
-import { groupBy } from '../../../../common/base/group-by.ts';
 import type { NamedTensors } from '../../../../common/base/named-tensors.ts';
 import { sumInParallel, type JobControls } from '../../../../common/base/parallel/in-parallel.ts';
 import type { IntegerSums, Job } from '../../../../common/base/parallel/job.ts';
@@ -225,7 +224,7 @@ export class ManyLabelSums {
     for (const [at, part] of parts.entries()) {
       const { rows, models, load } = await this.#models(part, tensors);
       if (models !== folds + 1) throw malformed();
-      for (const [fold, own] of groupBy(this.#rows, (row) => row.fold)) {
+      for (const [fold, own] of Map.groupBy(this.#rows, (row) => row.fold)) {
         const model = await loadModel(load(fold + 1));
         await each(own, ({ index, targets }) => {
           const { scores } = (scored[index] ??= { targets, scores: new Float64Array(parts.length * outputs.classes) });
