@@ -77,7 +77,7 @@ export default defineConfig({
     { files: withoutScreen, rules: { 'cloister/no-literal-failure': 'off' } },
     // The study office's process runs these files too.
     {
-      files: ['src-enclave/federation/server/office-*.ts', 'src-enclave/programs/cli/study-choices.ts'],
+      files: ['src-enclave/federation/server/office-*.ts', 'src-enclave/programs/cli/study/study-choices.ts'],
       rules: { 'cloister/no-literal-failure': 'error' },
     },
     { files: ['src-enclave/common/base/rename.ts'], rules: { 'cloister/no-bare-rename': 'off' } },

@@ -70,7 +70,7 @@ const enclavePrograms = {
   'office-link': 'src-enclave/programs/office/office-link-process.ts',
   marks: 'src-enclave/programs/support/marks-process.ts',
   probe: 'src-enclave/programs/support/probe-process.ts',
-  'document-worker': 'src-enclave/data/readers/document-worker.ts',
+  'document-worker': 'src-enclave/data/readers/documents/document-worker.ts',
   'row-worker': 'src-enclave/programs/support/row-worker.ts',
   'onnx-worker': 'src-enclave/ml/engine/onnx/worker.ts',
   'wasm-worker': 'src-enclave/ml/engine/wasm/worker.ts',

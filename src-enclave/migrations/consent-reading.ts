@@ -3,7 +3,7 @@
 
 import { consentHeadingOf } from '../common/schemas/datasets/consent-headings.ts';
 import type { CellMeaning, ConsentColumn, ConsentReading } from '../common/schemas/datasets/consent-reading.ts';
-import { ConsentCells } from '../data/readers/consent-cells.ts';
+import { ConsentCells } from '../data/readers/consent/consent-cells.ts';
 
 function certainMeanings({ column, values = {} }: ConsentColumn): Record<string, CellMeaning> {
   const cells = new ConsentCells({ column }, { nowMs: 0 });

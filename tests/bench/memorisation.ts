@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { loadSample } from '../../src-enclave/workflows/runs/run-data.ts';
 import { prepareRun } from '../../src-enclave/workflows/runs/prepare-run.ts';
-import { parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { testMemorisation } from '../../src-enclave/ml/training/evaluation/memorisation.ts';
 import { describeMemorisation } from '../../src-enclave/workflows/runs/release/privacy-statements.ts';
 

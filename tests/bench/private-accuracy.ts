@@ -13,7 +13,7 @@ import { deserialize, serialize } from 'node:v8';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { sumOf } from '../../src-enclave/common/base/sums.ts';
-import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { noiseCost, plannedNoise } from '../../src-enclave/common/schemas/dp/noise-costs.ts';
 import type { RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { samples } from '../../src-enclave/common/schemas/datasets/samples.ts';

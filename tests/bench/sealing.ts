@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseSimulateOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { sealFolder, deriveFolderKey } from '../../src-enclave/common/base/sealed-folders.ts';
 import { isPlainInRun } from '../../src-enclave/security/storage/plain-files.ts';
 import { createProtocolRounds } from '../../src-enclave/programs/desktop/simulation/protocol-rounds.ts';

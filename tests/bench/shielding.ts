@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
-import { parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { WasmExecutor } from '../../src-enclave/ml/engine/wasm/wasm-executor.ts';
 import { RingThread } from '../../src-enclave/ml/engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../../src-enclave/ml/engine/shielded/shielded-executor.ts';

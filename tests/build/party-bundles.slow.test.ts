@@ -33,7 +33,7 @@ type Permitted = { readonly paths: readonly string[]; readonly packages: readonl
 const ofAll: Permitted = {
   paths: names(
     'common/ security/attestation/ security/channel/ security/confinement/ security/privacy/ security/secagg/ security/storage/',
-    'ml/ federation/shared/ federation/participants/ federation/counts/ programs/support/',
+    'migrations/ ml/ federation/shared/ federation/participants/ federation/counts/ programs/support/',
   ),
   packages: names(
     'zod cborg @noble/ciphers @noble/hashes @noble/post-quantum',
@@ -49,7 +49,7 @@ const permitted = {
       'workflows/runs/compute/server-engine.ts workflows/runs/compute/model-computing.ts',
       'federation/local/split-trainer.ts federation/local/linear-course.ts federation/local/linear-task.ts',
       ...names(
-        'serve-command evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes own-process',
+        'server/serve-command server/evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes own-process',
       ).map((name) => `programs/cli/${name}.ts`),
     ),
     packages: names(

@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest';
 import { memoryTransport } from '../../src-enclave/security/channel/transport.ts';
 import { PartialTransfers, Slots, TransferTransport } from '../../src-enclave/security/channel/transfers.ts';
-import { describeHospitalEvent } from '../../src-enclave/programs/cli/join-command.ts';
+import { describeHospitalEvent } from '../../src-enclave/programs/cli/study/join-command.ts';
 import {
   describeSteps,
   describeWaitNote,

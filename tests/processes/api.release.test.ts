@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, expectTypeOf, it, onTestFinished } from 'vitest';
 import * as cloister from '../../api/index.js';
-import type { plainPrediction } from '../../src-enclave/programs/cli/answer-command.ts';
+import type { plainPrediction } from '../../src-enclave/programs/cli/train/answer-command.ts';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import type { Task } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { describeTerms } from '../../src-enclave/programs/cli/describe-terms.ts';
+import { describeTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
 import { countFrameBody } from '../../src-enclave/common/wire/count-messages.ts';
 import { decodeTensorFrame } from '../../src-enclave/common/wire/tensor-frame.ts';
 import { areSealedRecords, openRecords } from '../../src-enclave/security/storage/sealed-records.ts';

@@ -9,7 +9,7 @@ import { inForm } from '../../src-enclave/data/forms/in-form.ts';
 import { metricsSchema } from '../../src-enclave/common/schemas/results/metrics.ts';
 import { disclosuresOf } from '../../src-enclave/common/schemas/study/disclosures.ts';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
-import { plainPrediction } from '../../src-enclave/programs/cli/answer-command.ts';
+import { plainPrediction } from '../../src-enclave/programs/cli/train/answer-command.ts';
 import { predictTexts } from '../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../src-enclave/workflows/runs/predict/predictor.ts';
 import { cliHere } from '../support/cli-here.ts';

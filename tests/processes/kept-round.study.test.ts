@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
-import { describeTerms } from '../../src-enclave/programs/cli/describe-terms.ts';
+import { describeTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
 import { runHere } from '../support/cli-here.ts';
 import { writeEveryTask } from '../support/combinations.ts';
 import { wordsOf } from '../support/command-words.ts';

@@ -3,7 +3,7 @@
 import { appendFileSync, copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { closingTable } from '../../src-enclave/programs/cli/closing-table.ts';
+import { closingTable } from '../../src-enclave/programs/cli/train/closing-table.ts';
 import type { Metrics } from '../../src-enclave/common/schemas/results/metrics.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';

@@ -4,7 +4,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { systemClock } from '../../src-enclave/common/base/clock.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { describeHospitalEvent } from '../../src-enclave/programs/cli/join-command.ts';
+import { describeHospitalEvent } from '../../src-enclave/programs/cli/study/join-command.ts';
 import { membersCode } from '../../src-enclave/common/schemas/study/key-code.ts';
 import { keyMessageIn } from '../../src-enclave/common/wire/key-messages.ts';
 import { OwnKeys } from '../../src-enclave/security/secagg/own-keys.ts';

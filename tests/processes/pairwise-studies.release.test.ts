@@ -5,7 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { parse, parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parse, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { startAccelerators } from '../../src-enclave/workflows/host/accelerator-host.ts';
 import { expectCombination } from '../../src-enclave/common/options/combinations/refusals.ts';
 import { choicesOfCommand, expectCombinable } from '../../src-enclave/common/options/conflicts.ts';

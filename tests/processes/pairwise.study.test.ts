@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { isSecure } from '../../src-enclave/common/wire/aggregation-rule.ts';
 import { readRunPlan } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
 import { runHere } from '../support/cli-here.ts';

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { PadBook } from '../../src-enclave/security/channel/pad-book.ts';
-import { planStudy } from '../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../src-enclave/programs/cli/study/study-choices.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { resultOf, runCli, type CliEnd, type CliOptions } from '../support/cli-process.ts';
 import { adapterDigest } from '../support/cli-runs.ts';

@@ -4,7 +4,7 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { describeTerms } from '../../src-enclave/programs/cli/describe-terms.ts';
+import { describeTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
 import { countFrameBody } from '../../src-enclave/common/wire/count-messages.ts';
 import { disclosuresOf, type DisclosureKind } from '../../src-enclave/common/schemas/study/disclosures.ts';
 import { readFrameHeader } from '../../src-enclave/common/wire/tensor-frame.ts';

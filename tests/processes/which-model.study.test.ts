@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { closingTable } from '../../src-enclave/programs/cli/closing-table.ts';
+import { closingTable } from '../../src-enclave/programs/cli/train/closing-table.ts';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { mainMetrics } from '../../src-enclave/common/schemas/results/run-finding.ts';
 import { readLineage } from '../../src-enclave/workflows/runs/provenance/read-lineage.ts';

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { cliHere } from '../support/cli-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
-import { parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { journalEvery } from '../../src-enclave/workflows/runs/run-context.ts';
 import { train } from '../../src-enclave/workflows/runs/train.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { expectedOf } from '../../src-enclave/programs/desktop/runs/managed-run.ts';
 import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
-import { closingTable } from '../../src-enclave/programs/cli/closing-table.ts';
+import { closingTable } from '../../src-enclave/programs/cli/train/closing-table.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.ts';
 import { findingLines } from '../../src-enclave/common/i18n/finding-messages.ts';

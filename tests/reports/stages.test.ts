@@ -1,7 +1,7 @@
 // Reports state the stages that were recorded, say what is unknown, and claim only the checklist items that they contain.
 
 import { expect, it } from 'vitest';
-import { describeRowsUsed } from '../../src-enclave/programs/cli/describe-rows-used.ts';
+import { describeRowsUsed } from '../../src-enclave/programs/cli/study/describe-rows-used.ts';
 import { resultOfOffice, withExactCounts } from '../../src-enclave/common/schemas/results/result-model.ts';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import {

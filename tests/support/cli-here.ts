@@ -3,7 +3,7 @@
 
 import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
 import type { CommandTable } from '../../src-enclave/programs/cli/commands.ts';
-import { connectedCommands, localEngines } from '../../src-enclave/programs/cli/connected-commands.ts';
+import { connectedCommands, localEngines } from '../../src-enclave/programs/cli/train/connected-commands.ts';
 import { runProgram } from '../../src-enclave/programs/cli/program.ts';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';

@@ -1,7 +1,7 @@
 // Creates the folder of a run and stops before any training.
 
 import type { GivenFlags } from '../../src-enclave/programs/cli/invocation.ts';
-import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import type { RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { train } from '../../src-enclave/workflows/runs/train.ts';
 import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { maxDecimals } from '../../common/schemas/tasks/fields/form.ts';
-import { member } from '../readers/json-value.ts';
+import { member } from '../readers/tables/json-value.ts';
 import { namedAs, withOptions, type Entry, type Named } from './declared.ts';
 
 const scalar = z.union([z.string(), z.number(), z.boolean(), z.null()]);

@@ -9,7 +9,7 @@ import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { selectedColumns } from '../readers/read-context.ts';
 import { readRecords } from '../readers/read-records.ts';
-import { eventOf } from '../readers/redcap-rows.ts';
+import { eventOf } from '../readers/clinical/redcap-rows.ts';
 import type { NumberedRecord, ReadControls, ReadOptions } from '../readers/source-types.ts';
 import type { Named } from './declared.ts';
 import { columnsOfFields } from './field-columns.ts';

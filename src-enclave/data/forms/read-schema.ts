@@ -10,7 +10,7 @@ import { formSchema, type Form, type SchemaFile } from '../../common/schemas/tas
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { decodeHead } from '../readers/encoding.ts';
 import { guessEncoding } from '../readers/guess-encoding.ts';
-import { isTooDeep } from '../readers/json-value.ts';
+import { isTooDeep } from '../readers/tables/json-value.ts';
 import { maximumJsonDepth } from '../readers/limits.ts';
 import { ReadProgress } from '../readers/read-progress.ts';
 import { RowLog } from '../readers/row-log.ts';

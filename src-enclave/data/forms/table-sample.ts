@@ -7,7 +7,7 @@ import type { CellRow } from '../../common/schemas/tasks/fields/infer-field.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { selectedColumns } from '../readers/read-context.ts';
 import { readRecords } from '../readers/read-records.ts';
-import { eventOf } from '../readers/redcap-rows.ts';
+import { eventOf } from '../readers/clinical/redcap-rows.ts';
 import type { ReadOptions } from '../readers/source-types.ts';
 import type { Named } from './declared.ts';
 import { looksLikeCode } from './missing-codes.ts';

@@ -18,7 +18,7 @@ import { LanguageSample } from '../identifiers/language-sample.ts';
 import { RecordIdCheck } from '../identifiers/record-id-check.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
-import { responseColumn } from '../readers/chat-marks.ts';
+import { responseColumn } from '../readers/tables/chat-marks.ts';
 import { ownDetector } from '../identifiers/detectors/own-values.ts';
 import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
 import { readRecords } from '../readers/read-records.ts';

@@ -8,7 +8,7 @@ import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import { defaultMaskPolicy } from '../../common/schemas/datasets/masking.ts';
 import { maskWithEdits } from '../identifiers/redact-text.ts';
 import { columnLabel } from '../readers/column-identifiers.ts';
-import { ConsentWatch } from '../readers/consent-watch.ts';
+import { ConsentWatch } from '../readers/consent/consent-watch.ts';
 import { readFirst } from '../readers/read-first.ts';
 import type { ReadOptions, SourceRecord } from '../readers/source-types.ts';
 import { IdentifierCells, type OwnIdentifier } from '../readers/own-identifiers.ts';

@@ -3,7 +3,7 @@
 
 import { areLists, listsOf, vectorLength } from '../../common/schemas/tasks/multi-label/label-lists.ts';
 import { writtenSpans } from '../../common/schemas/tasks/spans/span-cell.ts';
-import { looksLikeDate, looksLikeNumber } from './header.ts';
+import { looksLikeDate, looksLikeNumber } from './tables/header.ts';
 import type { ColumnType, SourceColumn } from './source-types.ts';
 
 type Seen = {

@@ -12,10 +12,10 @@ import { annotatorFolders } from './annotations/annotators.ts';
 import { isStandoff } from './annotations/brat.ts';
 import { withOffsetUnit } from './annotations/source-offsets.ts';
 import { withTokenLists } from './annotations/token-lists.ts';
-import { readFhir, isFhirFile } from './fhir.ts';
-import type { FhirSource } from './fhir.ts';
-import { isOmopExport, openOmopFiles, tableOfPart } from './omop-files.ts';
-import { readOmop } from './omop.ts';
+import { readFhir, isFhirFile } from './clinical/fhir.ts';
+import type { FhirSource } from './clinical/fhir.ts';
+import { isOmopExport, openOmopFiles, tableOfPart } from './clinical/omop-files.ts';
+import { readOmop } from './clinical/omop.ts';
 import { probeFile } from './probe-file.ts';
 import type { ProbedFile } from './probe-file.ts';
 import type { ReadContext, Records } from './read-context.ts';
@@ -27,12 +27,18 @@ import type { SourceFile } from './source-file.ts';
 import { listFolder } from './source-folder.ts';
 import type { FolderListing } from './source-folder.ts';
 import type { ReadOptions, SourceKind, SourceNote } from './source-types.ts';
-import { exportedRecords } from './table-exports.ts';
-import { isTable, openParts, readParts } from './table-folder.ts';
-import { unreadFilesNote } from './table-parts.ts';
+import { exportedRecords } from './tables/table-exports.ts';
+import { isTable, openParts, readParts } from './tables/table-folder.ts';
+import { unreadFilesNote } from './tables/table-parts.ts';
 import { describeFolder } from './foreign-formats.ts';
-import { isLetter, onlyOtherXml, otherFilesNote, readLetterFolder, withoutOtherXml } from './letter-folder.ts';
-import { findFileTable } from './file-table.ts';
+import {
+  isLetter,
+  onlyOtherXml,
+  otherFilesNote,
+  readLetterFolder,
+  withoutOtherXml,
+} from './documents/letter-folder.ts';
+import { findFileTable } from './documents/file-table.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 
 export type IdentifiedSource = {

@@ -4,7 +4,7 @@
 import { ColumnIdentifiers } from './column-identifiers.ts';
 import { ColumnStats } from './column-stats.ts';
 import { identifySource } from './identify-source.ts';
-import { openParquet } from './parquet.ts';
+import { openParquet } from './tables/parquet.ts';
 import { readSample } from './read-sample.ts';
 import type { ReadOptions, SourceReport } from './source-types.ts';
 

@@ -2,14 +2,14 @@
 
 import { assertNever } from '../../common/base/expect.ts';
 import { readConll } from './annotations/conll.ts';
-import { addChat, chatOf, mayHoldChat } from './chat-messages.ts';
-import { readDelimited } from './delimited.ts';
-import { readFhir } from './fhir.ts';
-import { readJsonTable } from './json-objects.ts';
-import { openParquet, readParquet } from './parquet.ts';
+import { addChat, chatOf, mayHoldChat } from './tables/chat-messages.ts';
+import { readDelimited } from './tables/delimited.ts';
+import { readFhir } from './clinical/fhir.ts';
+import { readJsonTable } from './tables/json-objects.ts';
+import { openParquet, readParquet } from './tables/parquet.ts';
 import type { ProbedFile } from './probe-file.ts';
 import type { ReadContext, Records } from './read-context.ts';
-import { readWorkbook } from './workbook.ts';
+import { readWorkbook } from './tables/workbook.ts';
 
 export async function* readProbed({ file, form }: ProbedFile, context: ReadContext): Records {
   switch (form.kind) {

@@ -4,7 +4,7 @@
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { KeysFound } from '../../common/schemas/datasets/data-view.ts';
 import type { Vault } from '../../security/storage/vault.ts';
-import { idsWithin } from '../readers/id-list.ts';
+import { idsWithin } from '../readers/consent/id-list.ts';
 import { wasMisread } from './card-facts.ts';
 import type { KnownPatients } from './consent/known-patients.ts';
 import type { Links } from './consent/register-content.ts';

@@ -3,7 +3,7 @@
 
 import { createSecretKey, type KeyObject } from 'node:crypto';
 import type { Vault } from '../../security/storage/vault.ts';
-import { dateText } from '../readers/cell-format.ts';
+import { dateText } from '../readers/tables/cell-format.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { isGroupedNumber, normalisedKey, personHash, shortHash } from '../../security/storage/person-key.ts';
 

@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../common/base/expect.ts';
 import { samples } from '../../common/schemas/datasets/samples.ts';
-import { consentReaderFor } from '../readers/consent-columns.ts';
+import { consentReaderFor } from '../readers/consent/consent-columns.ts';
 import { readRecords } from '../readers/read-records.ts';
 import { mapParts, type Example, type TaskDataset } from './task-data.ts';
 

@@ -11,7 +11,7 @@ import type { Task } from '../../common/schemas/results/run-events.ts';
 import { hasOffsets, isGenerative, specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import { redactJob } from './redact-job.ts';
-import { responseColumn } from '../readers/chat-marks.ts';
+import { responseColumn } from '../readers/tables/chat-marks.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
 import { readRecords } from '../readers/read-records.ts';

@@ -6,7 +6,7 @@ import { systemClock } from '../../common/base/clock.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
 import type { CliContext } from './cli-context.ts';
-import { connectedCommands } from './connected-commands.ts';
+import { connectedCommands } from './train/connected-commands.ts';
 import { processContext, runAndExit } from './own-process.ts';
 import { runProgram } from './program.ts';
 

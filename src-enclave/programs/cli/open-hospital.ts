@@ -12,7 +12,7 @@ import { minPassphraseLength } from '../../security/storage/wrapped-key.ts';
 import type { Invocation } from './invocation.ts';
 import { optionalText, readGiven } from './read-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
-import { describeMissing } from './history-messages.ts';
+import { describeMissing } from './data/history-messages.ts';
 import { recoveredMessages } from '../../common/i18n/backup-messages.ts';
 import { otherDecodings } from '../../migrations/passphrase.ts';
 

@@ -63,7 +63,9 @@ type Run = NonNullable<CommandText['run']>;
 export const usingModel =
   (run: Run): Run =>
   async (asked, ...values) =>
-    await (await import('./sealed-model.ts')).withModelKey(asked, async (unlocked) => await run(unlocked, ...values));
+    await (
+      await import('./train/sealed-model.ts')
+    ).withModelKey(asked, async (unlocked) => await run(unlocked, ...values));
 
 export function addCommands(
   parent: Command,
@@ -94,7 +96,7 @@ export function addCommands(
         const typed = givenFlags(command);
         const invocation = createInvocation(words, resolveAliases(typed), isJson, context);
         if (typed['engine'] === 'tfjs' && !isJson)
-          context.stderr.write(`${(await import('./tfjs-node-commands.ts')).describeTfjsBackend()}\n`);
+          context.stderr.write(`${(await import('./checks/tfjs-node-commands.ts')).describeTfjsBackend()}\n`);
         const exitCode = await run(invocation, ...command.args).catch((error: unknown) => {
           throw explainAliases(error, typed);
         });

@@ -10,12 +10,12 @@ import {
   auditRetainFlags,
   auditShowFlags,
   auditVerifyFlags,
-} from './audit-flags.ts';
-import { acceleratorFlags, benchFlags, benchShieldedFlags, benchWritingFlags } from './bench-flags.ts';
+} from './data/audit-flags.ts';
+import { acceleratorFlags, benchFlags, benchShieldedFlags, benchWritingFlags } from './checks/bench-flags.ts';
 import type { CliContext } from './cli-context.ts';
-import { compareExamples, compareFlags } from './compare-flags.ts';
+import { compareExamples, compareFlags } from './train/compare-flags.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
-import { exportExamples, exportFlags } from './export-flags.ts';
+import { exportExamples, exportFlags } from './train/export-flags.ts';
 import {
   doctorFlags,
   evaluateFlags,
@@ -50,12 +50,12 @@ import {
   verifyExamples,
   predictExamples,
 } from './help-texts.ts';
-import type { ModelAction } from './model-commands.ts';
-import { dataCommands } from './data-program.ts';
+import type { ModelAction } from './train/model-commands.ts';
+import { dataCommands } from './data/data-program.ts';
 import { actions, addCommands, type CommandText, type TopCommand, type OnExit, usingModel } from './program-parts.ts';
 import { reportError } from './report-error.ts';
-import { studyCommands } from './study-program.ts';
-import { thresholdExamples, thresholdFlags } from './threshold-flags.ts';
+import { studyCommands } from './study/study-program.ts';
+import { thresholdExamples, thresholdFlags } from './train/threshold-flags.ts';
 
 /**
  * Runs one command line (`argv` without node and script) and returns the exit code. Never throws: everything that goes
@@ -101,7 +101,7 @@ export function createProgram(context: CliContext, onExit: OnExit): Command {
 const model =
   (action: ModelAction): NonNullable<CommandText['run']> =>
   async (asked, name = '') =>
-    await (await import('./model-commands.ts')).runModelCommand(action, name, asked);
+    await (await import('./train/model-commands.ts')).runModelCommand(action, name, asked);
 const named = { '<name>': 'model name, as shown by cloister model list' };
 
 const modelCommands: readonly CommandText[] = [
@@ -111,7 +111,7 @@ const modelCommands: readonly CommandText[] = [
     summary: 'add a model from a local path or the model hub',
     description: 'Copies a model folder or GGUF file into the model store, or downloads a model from the hub.',
     flags: modelAddFlags,
-    run: async (asked, path = '') => await (await import('./model-add.ts')).addModel(path, asked),
+    run: async (asked, path = '') => await (await import('./train/model-add.ts')).addModel(path, asked),
   },
   {
     name: 'list',
@@ -154,7 +154,7 @@ const padCommands: readonly CommandText[] = [
     description:
       'Creates one folder for each hospital, with its invitation and a pad book, and one for the server’s operator, who cannot read the pads in it. Run it again to give a hospital a further book.',
     flags: padIssueFlags,
-    run: async (asked, study = '', to = '') => await (await import('./pad-issue.ts')).issuePads(study, to, asked),
+    run: async (asked, study = '', to = '') => await (await import('./study/pad-issue.ts')).issuePads(study, to, asked),
   },
   ...actions(
     [
@@ -162,7 +162,8 @@ const padCommands: readonly CommandText[] = [
       ['status', 'show how much of a pad book is unused', [output], aSide],
       ['burn', 'overwrite and delete one side of a pad book', [output], aSide],
     ],
-    async (action, asked, folder) => await (await import('./pad-commands.ts')).runPadCommand(action, folder, asked),
+    async (action, asked, folder) =>
+      await (await import('./study/pad-commands.ts')).runPadCommand(action, folder, asked),
   ),
 ];
 
@@ -174,7 +175,8 @@ const auditCommands: readonly CommandText[] = [
     description:
       'Runs membership inference attacks on your model, to test whether it reveals which texts it was trained on. A generative model is also tested for memorisation, and its model card then states the result.',
     flags: auditPrivacyFlags,
-    run: async (asked, run = '') => await (await import('./membership-command.ts')).runMembershipCommand(run, asked),
+    run: async (asked, run = '') =>
+      await (await import('./train/membership-command.ts')).runMembershipCommand(run, asked),
   },
   ...actions(
     [
@@ -184,7 +186,7 @@ const auditCommands: readonly CommandText[] = [
       ['export', 'export the audit log as JSON or FHIR', auditExportFlags],
       ['retain', 'remove entries older than the retention period', auditRetainFlags],
     ],
-    async (action, asked) => await (await import('./audit-commands.ts')).runAuditCommand(action, asked),
+    async (action, asked) => await (await import('./data/audit-commands.ts')).runAuditCommand(action, asked),
   ),
 ];
 
@@ -199,7 +201,7 @@ const commands: readonly TopCommand[] = [
     flags: simulateFlags,
     commonFlags: commonFlags.simulate,
     examples: simulateExamples,
-    run: async (asked) => await (await import('./run-commands.ts')).runCommands.simulate(asked),
+    run: async (asked) => await (await import('./train/run-commands.ts')).runCommands.simulate(asked),
   },
   {
     name: 'train',
@@ -209,7 +211,7 @@ const commands: readonly TopCommand[] = [
     flags: trainFlags,
     commonFlags: commonFlags.train,
     examples: trainExamples,
-    run: async (asked) => await (await import('./run-commands.ts')).runCommands.train(asked),
+    run: async (asked) => await (await import('./train/run-commands.ts')).runCommands.train(asked),
   },
   {
     name: 'compare',
@@ -220,7 +222,7 @@ const commands: readonly TopCommand[] = [
     flags: compareFlags,
     commonFlags: commonFlags.compare,
     examples: compareExamples,
-    run: async (asked) => await (await import('./compare-command.ts')).runCompare(asked),
+    run: async (asked) => await (await import('./train/compare-command.ts')).runCompare(asked),
   },
   {
     name: 'evaluate',
@@ -230,7 +232,7 @@ const commands: readonly TopCommand[] = [
     flags: evaluateFlags,
     commonFlags: commonFlags.evaluate,
     examples: evaluateExamples,
-    run: async (asked) => await (await import('./run-commands.ts')).runCommands.evaluate(asked),
+    run: async (asked) => await (await import('./train/run-commands.ts')).runCommands.evaluate(asked),
   },
   {
     name: 'predict',
@@ -241,7 +243,7 @@ const commands: readonly TopCommand[] = [
     flags: predictFlags,
     commonFlags: commonFlags.predict,
     examples: predictExamples,
-    run: usingModel(async (asked) => await (await import('./predict-command.ts')).runPredict(asked)),
+    run: usingModel(async (asked) => await (await import('./train/predict-command.ts')).runPredict(asked)),
   },
   {
     name: 'answer',
@@ -252,7 +254,7 @@ const commands: readonly TopCommand[] = [
       'Predicts the given text. Without one, it reads one JSON array of texts per line from standard input, and prints one line of predictions for each.',
     flags: answerFlags,
     examples: answerExamples,
-    run: usingModel(async (asked, text) => await (await import('./answer-command.ts')).runAnswer(asked, text)),
+    run: usingModel(async (asked, text) => await (await import('./train/answer-command.ts')).runAnswer(asked, text)),
   },
   {
     name: 'generate',
@@ -264,7 +266,7 @@ const commands: readonly TopCommand[] = [
     examples: generateExamples,
     notes: 'Generated text is not medical advice.',
     run: usingModel(
-      async (asked, question = '') => await (await import('./generate-command.ts')).runGenerate(question, asked),
+      async (asked, question = '') => await (await import('./train/generate-command.ts')).runGenerate(question, asked),
     ),
   },
   {
@@ -274,7 +276,7 @@ const commands: readonly TopCommand[] = [
     description: 'Shows or changes the probability at which a binary classifier predicts the positive label.',
     flags: thresholdFlags,
     examples: thresholdExamples,
-    run: async (asked) => await (await import('./threshold-command.ts')).runThreshold(asked),
+    run: async (asked) => await (await import('./train/threshold-command.ts')).runThreshold(asked),
   },
   {
     name: 'export',
@@ -283,7 +285,7 @@ const commands: readonly TopCommand[] = [
     summary: 'export a model for llama.cpp, Ollama, transformers or ONNX Runtime',
     flags: exportFlags,
     examples: exportExamples,
-    run: async (asked, adapter) => await (await import('./export-command.ts')).runExport(adapter ?? null, asked),
+    run: async (asked, adapter) => await (await import('./train/export-command.ts')).runExport(adapter ?? null, asked),
   },
   {
     name: 'model',
@@ -304,7 +306,7 @@ const commands: readonly TopCommand[] = [
     flags: doctorFlags,
     examples: doctorExamples,
     notes: doctorNotes,
-    run: async (asked) => await (await import('./doctor-command.ts')).runDoctor(asked),
+    run: async (asked) => await (await import('./checks/doctor-command.ts')).runDoctor(asked),
   },
   {
     name: 'tfjs-node',
@@ -316,7 +318,7 @@ const commands: readonly TopCommand[] = [
         ['install', 'download tfjs-node with npm, run its install script and test it', [output]],
         ['check', 'test that tfjs-node loads and computes correctly', [output]],
       ],
-      async (action, asked) => await (await import('./tfjs-node-commands.ts')).runTfjsNodeCommand(action, asked),
+      async (action, asked) => await (await import('./checks/tfjs-node-commands.ts')).runTfjsNodeCommand(action, asked),
     ),
   },
   {
@@ -327,7 +329,7 @@ const commands: readonly TopCommand[] = [
     description: 'Verifies hardware attestation evidence offline, and shows the result of each check.',
     flags: verifyFlags,
     examples: verifyExamples,
-    run: async (asked, file = '') => await (await import('./verify-command.ts')).verifyEvidence(file, asked),
+    run: async (asked, file = '') => await (await import('./checks/verify-command.ts')).verifyEvidence(file, asked),
   },
   {
     name: 'pad',
@@ -355,21 +357,21 @@ const commands: readonly TopCommand[] = [
       'Measures the time and memory of a training step, and compares them with PyTorch + PEFT if those are installed.',
     flags: benchFlags,
     examples: benchExamples,
-    run: async (asked) => await (await import('./step-bench-command.ts')).benchSteps(asked),
+    run: async (asked) => await (await import('./checks/step-bench-command.ts')).benchSteps(asked),
     commands: [
       {
         name: 'shielded',
         summary: 'benchmark the overhead of shielded training',
         description: 'Runs the same training step with and without shielding, and prints the cost of each.',
         flags: benchShieldedFlags,
-        run: async (asked) => await (await import('./bench-command.ts')).benchShielded(asked),
+        run: async (asked) => await (await import('./checks/bench-command.ts')).benchShielded(asked),
       },
       {
         name: 'writing',
         summary: 'benchmark text generation against llama.cpp',
         description: 'Measures the time per generated token, and compares it with llama.cpp if that is installed.',
         flags: benchWritingFlags,
-        run: async (asked) => await (await import('./writing-bench-command.ts')).benchWriting(asked),
+        run: async (asked) => await (await import('./checks/writing-bench-command.ts')).benchWriting(asked),
       },
     ],
   },
@@ -381,7 +383,7 @@ const commands: readonly TopCommand[] = [
       'Multiplies matrices for shielded training on other computers. The accelerator sees only public weights and values hidden by one-time pads, so it need not be trusted.',
     flags: acceleratorFlags,
     examples: acceleratorExamples,
-    run: async (asked) => await (await import('./accelerator-command.ts')).runAccelerator(asked),
+    run: async (asked) => await (await import('./checks/accelerator-command.ts')).runAccelerator(asked),
   },
 ];
 

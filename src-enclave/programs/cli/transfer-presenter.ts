@@ -5,8 +5,8 @@ import { SingleBar } from 'cli-progress';
 import { formatBytes, formatCount, formatWholePercent } from '../../reports/format.ts';
 import type { CliContext } from './cli-context.ts';
 import { printable } from './invocation.ts';
-import { barLook } from './terminal-presenter.ts';
-import { describeLeft } from './describe-progress.ts';
+import { barLook } from './train/terminal-presenter.ts';
+import { describeLeft } from './train/describe-progress.ts';
 
 type Transfer = {
   readonly phase: keyof typeof titles;

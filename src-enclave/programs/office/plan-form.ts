@@ -9,7 +9,7 @@ import { defaultCut } from '../../common/options/default-hyperparameters.ts';
 import { openNamedModel } from '../../workflows/runs/run-model.ts';
 import { optionsOfRun } from '../../workflows/studies/like-run.ts';
 import type { GivenFlags } from '../cli/invocation.ts';
-import { earlierRun, planStudy } from '../cli/study-choices.ts';
+import { earlierRun, planStudy } from '../cli/study/study-choices.ts';
 
 type Machine = { readonly cores: number; readonly storeRoot: string; readonly runsRoot: string };
 

@@ -7,7 +7,7 @@ import { guardRows } from '../../security/confinement/row-guard.ts';
 import { exitCodes } from '../cli/exit-codes.ts';
 import { createInvocation } from '../cli/invocation.ts';
 import { processContext, runAndExit } from '../cli/own-process.ts';
-import { serve, type ServeInvocation } from '../cli/serve-command.ts';
+import { serve, type ServeInvocation } from '../cli/server/serve-command.ts';
 
 guardRows();
 

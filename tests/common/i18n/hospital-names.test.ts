@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { termsHash } from '../../../src-enclave/security/channel/invitation.ts';
-import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.ts';
+import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import { nameInStudySchema } from '../../../src-enclave/common/schemas/study/count-terms.ts';
 import { identifierOf, nameProblem } from '../../../src-enclave/common/schemas/study/real-names.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';

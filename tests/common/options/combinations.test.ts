@@ -3,9 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { combinationsPage, pagePath } from '../../../build/combinations-page.ts';
-import { parse, parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
-import { hoursFlag } from '../../../src-enclave/programs/cli/join-hours.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import {
+  parse,
+  parseSimulateOptions,
+  parseTrainOptions,
+} from '../../../src-enclave/programs/cli/train/parse-options.ts';
+import { hoursFlag } from '../../../src-enclave/programs/cli/study/join-hours.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { choicesOfHospital, choicesOfRun } from '../../../src-enclave/common/options/combinations/choices.ts';
 import { reasonText, refusalsOf, whyRefused } from '../../../src-enclave/common/options/combinations/refusals.ts';

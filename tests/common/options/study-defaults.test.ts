@@ -15,9 +15,9 @@ import { decodeTerms, type StudyTerms } from '../../../src-enclave/common/schema
 import { changedFields } from '../../../src-enclave/common/schemas/study/term-differences.ts';
 import { isSecure } from '../../../src-enclave/common/wire/aggregation-rule.ts';
 import { createModelStore } from '../../../src-enclave/ml/model/store/model-store.ts';
-import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.ts';
-import { parseSimulateOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
+import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { planForm } from '../../../src-enclave/programs/office/plan-form.ts';
 import { chosenOptions } from '../../../src-enclave/workflows/runs/plan/chosen-options.ts';

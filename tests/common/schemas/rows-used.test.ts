@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeRowsUsed } from '../../../src-enclave/programs/cli/describe-rows-used.ts';
+import { describeRowsUsed } from '../../../src-enclave/programs/cli/study/describe-rows-used.ts';
 import { isLinearRound } from '../../../src-enclave/common/schemas/study/rows-used.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { flagsOfForm, problemsOfForm, type StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
 import { fakeContext } from '../../programs/cli/support/fake-context.ts';
 import { surgeryDictionary, surgeryForm } from '../../support/filled-forms.ts';

@@ -19,7 +19,7 @@ import { optionsOfTerms, uncopiedFiles } from '../../../src-enclave/common/schem
 import { decodeTerms, type StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { changedFields, changedTopics } from '../../../src-enclave/common/schemas/study/term-differences.ts';
 import { createModelStore } from '../../../src-enclave/ml/model/store/model-store.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { planForm } from '../../../src-enclave/programs/office/plan-form.ts';
 import { readTerms } from '../../../src-enclave/security/channel/invitation.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.ts';
+import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import { renderMessage, sentence } from '../../../src-enclave/common/i18n/sentence.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hoursFlag } from '../../../src-enclave/programs/cli/join-hours.ts';
+import { hoursFlag } from '../../../src-enclave/programs/cli/study/join-hours.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import {
   hoursConsequences,

@@ -4,7 +4,7 @@ import { parquetWriteBuffer } from 'hyparquet-writer';
 import { describe, expect, it } from 'vitest';
 
 import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.ts';
-import { decimalText } from '../../../src-enclave/data/readers/parquet-decimals.ts';
+import { decimalText } from '../../../src-enclave/data/readers/tables/parquet-decimals.ts';
 import { readRecords } from '../../../src-enclave/data/readers/read-records.ts';
 import { formattedWorkbook, openDocument, type Row } from '../../support/formatted-workbook.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -3,10 +3,10 @@
 import { expect, it } from 'vitest';
 import { consentHeadingOf } from '../../../src-enclave/common/schemas/datasets/consent-headings.ts';
 import type { ConsentColumn } from '../../../src-enclave/common/schemas/datasets/consent-reading.ts';
-import { meaningProposer } from '../../../src-enclave/data/readers/consent-columns.ts';
-import { type CellOptions, ConsentCells } from '../../../src-enclave/data/readers/consent-cells.ts';
-import { decidedAt } from '../../../src-enclave/data/readers/consent-decisions.ts';
-import { ConsentWatch } from '../../../src-enclave/data/readers/consent-watch.ts';
+import { meaningProposer } from '../../../src-enclave/data/readers/consent/consent-columns.ts';
+import { type CellOptions, ConsentCells } from '../../../src-enclave/data/readers/consent/consent-cells.ts';
+import { decidedAt } from '../../../src-enclave/data/readers/consent/consent-decisions.ts';
+import { ConsentWatch } from '../../../src-enclave/data/readers/consent/consent-watch.ts';
 
 it.each([
   ['consent', 'yes', 'withdrawn'],

@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ConsentColumn } from '../../../src-enclave/common/schemas/datasets/consent-reading.ts';
-import { ConsentWatch } from '../../../src-enclave/data/readers/consent-watch.ts';
+import { ConsentWatch } from '../../../src-enclave/data/readers/consent/consent-watch.ts';
 
 const settings = { seed: 131, numRuns: 1500 };
 const plainHeadings = ['consent', 'Research consent', 'Einwilligung', 'opt_out', 'withdrawn', 'Widerruf'];

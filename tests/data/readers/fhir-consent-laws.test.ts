@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FhirConsents } from '../../../src-enclave/data/readers/fhir-consent.ts';
+import { FhirConsents } from '../../../src-enclave/data/readers/clinical/fhir-consent.ts';
 import { broadPolicy, fhirConsent } from '../../support/fhir-consents.ts';
 
 /** A piece of JSON, with what the model knows about it. */

@@ -2,10 +2,10 @@
 
 import { expect, it } from 'vitest';
 import { defaultMasked } from '../../../src-enclave/data/identifiers/default-redaction.ts';
-import { FhirConsents } from '../../../src-enclave/data/readers/fhir-consent.ts';
-import { coveredPeriods } from '../../../src-enclave/data/readers/fhir-coverage.ts';
-import { PatientIdentifiers } from '../../../src-enclave/data/readers/fhir-identifiers.ts';
-import { dateOf } from '../../../src-enclave/data/readers/fhir-resource.ts';
+import { FhirConsents } from '../../../src-enclave/data/readers/clinical/fhir-consent.ts';
+import { coveredPeriods } from '../../../src-enclave/data/readers/clinical/fhir-coverage.ts';
+import { PatientIdentifiers } from '../../../src-enclave/data/readers/clinical/fhir-identifiers.ts';
+import { dateOf } from '../../../src-enclave/data/readers/clinical/fhir-resource.ts';
 import { broadConsent as broad, broadPolicy as policy, fhirConsent } from '../../support/fhir-consents.ts';
 
 const options = { nowMs: Date.parse('2026-12-01'), redact: defaultMasked };

@@ -1,7 +1,7 @@
 // Tests that the rows above a table's header count as parts of its headings when consent is looked for.
 
 import { expect, it } from 'vitest';
-import { ConsentWatch } from '../../../src-enclave/data/readers/consent-watch.ts';
+import { ConsentWatch } from '../../../src-enclave/data/readers/consent/consent-watch.ts';
 import { readRecords } from '../../../src-enclave/data/readers/read-records.ts';
 import { collect } from '../../support/collect.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

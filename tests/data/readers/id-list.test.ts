@@ -1,7 +1,7 @@
 // Tests that a list of patient IDs is read in the forms that hospitals write, and that a line which is not one ID is doubted.
 
 import { expect, it } from 'vitest';
-import { doubtsAboutList, readIdList } from '../../../src-enclave/data/readers/id-list.ts';
+import { doubtsAboutList, readIdList } from '../../../src-enclave/data/readers/consent/id-list.ts';
 import { listedSpellings } from '../../../src-enclave/data/registry/key-spellings.ts';
 import { readLists } from '../../../src-enclave/data/registry/consent-sources/consent-lists.ts';
 import { workbook } from '../../support/zip-file.ts';

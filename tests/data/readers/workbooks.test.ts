@@ -211,7 +211,7 @@ describe('a workbook', () => {
   });
 
   it('keeps more texts than fit into memory in an encrypted file, and finds each again', async () => {
-    const { TextStore } = await import('../../../src-enclave/data/readers/text-store.ts');
+    const { TextStore } = await import('../../../src-enclave/data/readers/clinical/text-store.ts');
     const store = new TextStore(10_000);
     const texts = Array.from({ length: 20_000 }, (_, index) => `Letter ${index} ${'ü'.repeat(index % 90)}`);
     for (const [index, text] of texts.entries()) expect(store.add(text)).toBe(index);

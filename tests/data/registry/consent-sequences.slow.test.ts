@@ -4,7 +4,7 @@
 import { expect, it, onTestFinished, vi, type MockInstance } from 'vitest';
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import type { SignedCertificate } from '../../../src-enclave/common/schemas/datasets/records.ts';
-import { FhirConsents } from '../../../src-enclave/data/readers/fhir-consent.ts';
+import { FhirConsents } from '../../../src-enclave/data/readers/clinical/fhir-consent.ts';
 import { rowsOf } from '../../../src-enclave/data/registry/card-facts.ts';
 import type { RegisterItem } from '../../../src-enclave/data/registry/consent/register-content.ts';
 import { Register } from '../../../src-enclave/data/registry/consent/register.ts';

@@ -5,7 +5,7 @@ import { importStepIds } from '../../../src-enclave/common/schemas/datasets/impo
 import { commitChange } from '../../../src-enclave/data/registry/consent/commit-change.ts';
 import { stewardRequest } from '../../../src-enclave/data/registry/consent/steward-request.ts';
 import { writeEditedContent } from '../../../src-enclave/data/registry/table/edited-content.ts';
-import { describeWithdrawal } from '../../../src-enclave/programs/cli/withdrawal-messages.ts';
+import { describeWithdrawal } from '../../../src-enclave/programs/cli/data/withdrawal-messages.ts';
 import { changingSite, csvFields } from '../../support/changing-site.ts';
 import { fhirFields, fhirLetter, jsonLinesFile } from '../../support/fhir-letters.ts';
 import { growingDataset, letter, letterFile, letters } from '../../support/growing-dataset.ts';

@@ -10,7 +10,7 @@ import { eraseDataset } from '../../../src-enclave/data/registry/erase-dataset.t
 import { openHospitalData } from '../../../src-enclave/data/registry/hospital-data.ts';
 import { privacyAccount, setPrivacyBudget, spendPrivacy } from '../../../src-enclave/data/registry/privacy-account.ts';
 import { certificateText, listCertificates, verifyCertificate } from '../../../src-enclave/data/registry/withdrawal.ts';
-import { describeWithdrawal } from '../../../src-enclave/programs/cli/withdrawal-messages.ts';
+import { describeWithdrawal } from '../../../src-enclave/programs/cli/data/withdrawal-messages.ts';
 import { segmentPath } from '../../../src-enclave/security/ledger/segments.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
 import { areVoided } from '../../../src-enclave/security/storage/sent-states.ts';

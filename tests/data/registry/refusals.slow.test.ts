@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import { parquetWriteBuffer } from 'hyparquet-writer';
 import { expect, it } from 'vitest';
 import { isRefusal } from '../../../src-enclave/common/schemas/datasets/refusals.ts';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { jsonLinesFile } from '../../support/fhir-letters.ts';
 import { collect } from '../../support/collect.ts';

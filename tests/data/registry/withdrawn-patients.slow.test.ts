@@ -1,7 +1,7 @@
 // Tests that a withdrawn patient does not return under another ID, in an added file or in another question.
 
 import { expect, it } from 'vitest';
-import { describeKeys } from '../../../src-enclave/programs/cli/withdrawal-messages.ts';
+import { describeKeys } from '../../../src-enclave/programs/cli/data/withdrawal-messages.ts';
 import { personHash } from '../../../src-enclave/security/storage/person-key.ts';
 import { fhirFields, fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
 import { growingDataset, letter, letterFile, letters } from '../../support/growing-dataset.ts';

@@ -9,7 +9,7 @@ import { leaks } from '../../../src-enclave/data/rows/leakage/find-leakage.ts';
 import { NearDuplicates } from '../../../src-enclave/data/rows/leakage/near-duplicates.ts';
 import { signatureOf } from '../../../src-enclave/data/rows/leakage/text-signatures.ts';
 import { sampleNames } from '../../../src-enclave/common/schemas/datasets/samples.ts';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { loadChosenData, loadSample } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

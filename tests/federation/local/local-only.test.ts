@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { localOptions, numbersInSimulation, recipeInStudy } from '../../../src-enclave/federation/local/local-only.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
-import { parseSimulateOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { planIn, simulateEvents } from '../../support/run-events.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';

@@ -8,7 +8,7 @@ import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { Arrivals } from '../../../src-enclave/common/base/message-queue.ts';
 import { termsHash } from '../../../src-enclave/security/channel/invitation.ts';
 import { isSignedByMember, membershipOf, signAsMember } from '../../../src-enclave/security/channel/membership.ts';
-import { membersCodeFlag } from '../../../src-enclave/programs/cli/join-members.ts';
+import { membersCodeFlag } from '../../../src-enclave/programs/cli/study/join-members.ts';
 import { keyExchanger } from '../../../src-enclave/programs/hospital/key-exchange.ts';
 import { membersCode } from '../../../src-enclave/common/schemas/study/key-code.ts';
 import type { MembersView } from '../../../src-enclave/common/schemas/study/members.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { engineThreads } from '../../../src-enclave/ml/engine/engine-threads.ts';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 
 it.each([
   { cores: 2, hiddenSize: 384, memory: 8e9, threads: 2 },

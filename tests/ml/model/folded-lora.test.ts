@@ -1,8 +1,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { withEarlierFlags } from '../../../src-enclave/programs/cli/from-adapter-flags.ts';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { withEarlierFlags } from '../../../src-enclave/programs/cli/train/from-adapter-flags.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { splitParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
 import { mergedWeights } from '../../../src-enclave/workflows/export/merged-weights.ts';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { sumOf } from '../../../src-enclave/common/base/sums.ts';
 import type { GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import type { DataFacts, FederationOptions, ModelFacts } from '../../../src-enclave/ml/recipe/facts.ts';
 import { resolveRecipe } from '../../../src-enclave/ml/recipe/resolve.ts';
 import { warmupOf, steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';

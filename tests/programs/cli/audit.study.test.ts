@@ -8,7 +8,7 @@ import {
   auditHeadFlags,
   auditShowFlags,
   auditVerifyFlags,
-} from '../../../src-enclave/programs/cli/audit-flags.ts';
+} from '../../../src-enclave/programs/cli/data/audit-flags.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { openAuditChain } from '../../../src-enclave/security/ledger/audit-chain.ts';
 import { segmentPath } from '../../../src-enclave/security/ledger/segments.ts';

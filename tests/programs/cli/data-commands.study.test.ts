@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createInvocation } from '../../../src-enclave/programs/cli/invocation.ts';
-import { runImport } from '../../../src-enclave/programs/cli/import-command.ts';
+import { runImport } from '../../../src-enclave/programs/cli/data/import-command.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import type { Prompter } from '../../../src-enclave/programs/cli/prompter.ts';
 import { shortRows } from '../../support/cli-data.ts';

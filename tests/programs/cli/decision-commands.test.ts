@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { consentReadingWords } from '../../../src-enclave/common/i18n/consent-reading-messages.ts';
-import { runImport } from '../../../src-enclave/programs/cli/import-command.ts';
+import { runImport } from '../../../src-enclave/programs/cli/data/import-command.ts';
 import { createInvocation } from '../../../src-enclave/programs/cli/invocation.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import type { Prompter } from '../../../src-enclave/programs/cli/prompter.ts';

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { defaultModel, modelForTask } from '../../../src-enclave/common/options/built-in-models.ts';
 import { chosenOptions } from '../../../src-enclave/workflows/runs/plan/chosen-options.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

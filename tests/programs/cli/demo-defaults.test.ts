@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts';
-import { parseSimulateOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { isSecure } from '../../../src-enclave/common/wire/aggregation-rule.ts';

@@ -19,9 +19,9 @@ import {
   parseEvaluateOptions,
   parseSimulateOptions,
   parseTrainOptions,
-} from '../../../src-enclave/programs/cli/parse-options.ts';
+} from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { commandsByRole, createProgram, runProgram } from '../../../src-enclave/programs/cli/program.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { fakeContext } from './support/fake-context.ts';
 
 const flagsOf = (groups: readonly FlagGroup[]) => groups.flatMap(([, ...own]) => own);

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createInvocation } from '../../../src-enclave/programs/cli/invocation.ts';
-import { runImport } from '../../../src-enclave/programs/cli/import-command.ts';
+import { runImport } from '../../../src-enclave/programs/cli/data/import-command.ts';
 import type { Prompter } from '../../../src-enclave/programs/cli/prompter.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { write } from '../../data/readers/reading.ts';

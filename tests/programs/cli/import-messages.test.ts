@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeProblem } from '../../../src-enclave/programs/cli/import-messages.ts';
+import { describeProblem } from '../../../src-enclave/programs/cli/data/import-messages.ts';
 
 it('names a language that the identifiers check does not cover', () => {
   const args = { language: 'ita', percent: 80 };

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createInvocation } from '../../../src-enclave/programs/cli/invocation.ts';
-import { runImport } from '../../../src-enclave/programs/cli/import-command.ts';
+import { runImport } from '../../../src-enclave/programs/cli/data/import-command.ts';
 import { write } from '../../data/readers/reading.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { prepareStore, testRunInTest, writePassphrase } from '../../support/steward.ts';

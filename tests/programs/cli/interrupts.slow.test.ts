@@ -9,7 +9,7 @@ import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import { fakeContext } from './support/fake-context.ts';
 import { resultEvent, startedEvent, stepEvent } from './support/sample-events.ts';
-import { shellWord } from '../../../src-enclave/programs/cli/run-to-end.ts';
+import { shellWord } from '../../../src-enclave/programs/cli/train/run-to-end.ts';
 
 type OnAbort = 'throws' | 'returns' | 'finishes' | 'breaks' | 'throws late';
 

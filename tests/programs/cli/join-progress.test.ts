@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeSentSteps } from '../../../src-enclave/programs/cli/describe-rows-used.ts';
-import { createJoinProgress } from '../../../src-enclave/programs/cli/join-progress.ts';
+import { describeSentSteps } from '../../../src-enclave/programs/cli/study/describe-rows-used.ts';
+import { createJoinProgress } from '../../../src-enclave/programs/cli/study/join-progress.ts';
 import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 

@@ -9,7 +9,7 @@ import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { createTransferPresenter } from '../../../src-enclave/programs/cli/transfer-presenter.ts';
 import type { CatalogueAddOptions } from '../../../src-enclave/ml/model/store/model-catalogue.ts';
 import { fakeContext, fakeModels, type FakeContext } from './support/fake-context.ts';
-import { shellWord } from '../../../src-enclave/programs/cli/run-to-end.ts';
+import { shellWord } from '../../../src-enclave/programs/cli/train/run-to-end.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-model-add-'));
 const tokenFile = join(folder, 'token.txt');

@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseSize } from '../../../src-enclave/programs/cli/pad-issue.ts';
+import { parseSize } from '../../../src-enclave/programs/cli/study/pad-issue.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';

@@ -8,7 +8,7 @@ import { acceptedSoftware, acceptPolicy } from '../../../src-enclave/security/at
 import { systemClock } from '../../../src-enclave/common/base/clock.ts';
 import { sha256Hex } from '../../../src-enclave/common/base/digest.ts';
 import { encodeEvidence } from '../../../src-enclave/security/channel/evidence-message.ts';
-import { hospitalEvidence } from '../../../src-enclave/programs/cli/evidence-flags.ts';
+import { hospitalEvidence } from '../../../src-enclave/programs/cli/server/evidence-flags.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { serverCheck } from '../../../src-enclave/programs/hospital/server-check.ts';
 import { readImage } from '../../../src-enclave/programs/server/image/unified-image.ts';

@@ -1,11 +1,11 @@
 import { normalize } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { closingTable } from '../../../src-enclave/programs/cli/closing-table.ts';
-import { describeEvent, describeMetrics } from '../../../src-enclave/programs/cli/describe-event.ts';
-import { createPresenter } from '../../../src-enclave/programs/cli/presenter.ts';
-import { createReadingLine } from '../../../src-enclave/programs/cli/reading-line.ts';
-import { createRunProgress } from '../../../src-enclave/programs/cli/run-progress.ts';
+import { closingTable } from '../../../src-enclave/programs/cli/train/closing-table.ts';
+import { describeEvent, describeMetrics } from '../../../src-enclave/programs/cli/train/describe-event.ts';
+import { createPresenter } from '../../../src-enclave/programs/cli/train/presenter.ts';
+import { createReadingLine } from '../../../src-enclave/programs/cli/train/reading-line.ts';
+import { createRunProgress } from '../../../src-enclave/programs/cli/train/run-progress.ts';
 import type { RunPlan } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import { fakeContext } from './support/fake-context.ts';
 import {
@@ -17,7 +17,7 @@ import {
   startedEvent,
   stepEvent,
 } from './support/sample-events.ts';
-import { demoWording, isBareDemo } from '../../../src-enclave/programs/cli/demo-wording.ts';
+import { demoWording, isBareDemo } from '../../../src-enclave/programs/cli/train/demo-wording.ts';
 
 describe('progress', () => {
   it('uses the step counts that hospitals reported, and estimates the others from the plan', () => {

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { connectedCommands } from '../../../src-enclave/programs/cli/connected-commands.ts';
+import { connectedCommands } from '../../../src-enclave/programs/cli/train/connected-commands.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import type { HospitalData } from '../../../src-enclave/data/registry/hospital-data.ts';
 import { certificateOf, verifyCertificate, withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';

@@ -2,7 +2,7 @@ import { copyFileSync, cpSync, mkdtempSync, readFileSync, renameSync, rmSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { parseSimulateOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { writeUnusableMark } from '../../../src-enclave/ml/model/adapters/unusable-mark.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
 import { noBytes } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
-import { sentInStudy } from '../../../src-enclave/programs/cli/run-hospital-process.ts';
+import { sentInStudy } from '../../../src-enclave/programs/cli/study/run-hospital-process.ts';
 import { openAuditLog } from '../../../src-enclave/security/ledger/audit-log.ts';
 import { EgressLog } from '../../../src-enclave/security/ledger/egress.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

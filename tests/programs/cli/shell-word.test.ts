@@ -1,6 +1,6 @@
 import { execSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { shellWord } from '../../../src-enclave/programs/cli/run-to-end.ts';
+import { shellWord } from '../../../src-enclave/programs/cli/train/run-to-end.ts';
 
 it('passes paths through the shell of this system unchanged', () => {
   const paths = ['runs/one', 'runs\\one', 'C:\\My Projects\\Zoë\\', "St Mary's (R&D)"];

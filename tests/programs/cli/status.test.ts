@@ -3,11 +3,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { describeCompared } from '../../../src-enclave/programs/cli/local-only-command.ts';
-import { describeEgress } from '../../../src-enclave/programs/cli/egress-command.ts';
-import { describeHospitalEvent } from '../../../src-enclave/programs/cli/join-command.ts';
+import { describeCompared } from '../../../src-enclave/programs/cli/study/local-only-command.ts';
+import { describeEgress } from '../../../src-enclave/programs/cli/data/egress-command.ts';
+import { describeHospitalEvent } from '../../../src-enclave/programs/cli/study/join-command.ts';
 import { takeFolder } from '../../../src-enclave/common/base/folder-lock.ts';
-import { showStatus } from '../../../src-enclave/programs/cli/status-command.ts';
+import { showStatus } from '../../../src-enclave/programs/cli/study/status-command.ts';
 import { statusFileName, statusFileText } from '../../../src-enclave/common/ipc/status-file.ts';
 import { localTime } from '../../../src-enclave/reports/local-time.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { specOf, supports, taskNames, isGenerative } from '../../../src-enclave/common/schemas/tasks/index.ts';
 import { fakeContext } from './support/fake-context.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { costRows, costWarnings, studyCostSchema } from '../../../src-enclave/common/schemas/study/study-cost.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';

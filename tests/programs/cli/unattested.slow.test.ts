@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { readInvitation, readTerms, termsHash } from '../../../src-enclave/security/channel/invitation.ts';
-import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.ts';
+import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import { termsSchema } from '../../../src-enclave/common/schemas/study/study.ts';
 import { drawsFromAll } from '../../../src-enclave/common/schemas/study/unattested.ts';
 import { cliHere } from '../../support/cli-here.ts';

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { askLabelValues } from '../../../src-enclave/programs/cli/import-label-prompts.ts';
+import { askLabelValues } from '../../../src-enclave/programs/cli/data/import-label-prompts.ts';
 import { createStudyService } from '../../../src-enclave/programs/desktop/studies/study-service.ts';
 import { makeStudyOnDisk, smallRecipe } from '../../support/federation/study-on-disk.ts';
 import { emptyRecords } from '../../support/local-records.ts';

@@ -6,7 +6,7 @@ import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import type { WithdrawalRequest } from '../../../src-enclave/common/schemas/datasets/data-view.ts';
 import type { Doubt } from '../../../src-enclave/common/schemas/datasets/patient-consent.ts';
 import { snapshotOf } from '../../../src-enclave/data/registry/history/changes.ts';
-import { describeConsent } from '../../../src-enclave/programs/cli/join-records.ts';
+import { describeConsent } from '../../../src-enclave/programs/cli/study/join-records.ts';
 import { createDataService } from '../../../src-enclave/programs/desktop/data/data-service.ts';
 import { paperHandlers } from '../../../src-enclave/programs/desktop/papers/paper-service.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';

@@ -4,7 +4,7 @@ import { fittingModel, misfitOf } from '../../../src-renderer/features/new-simul
 import { withFormDefaults } from '../../../src-enclave/common/schemas/study/form-defaults.ts';
 import { problemsOfForm, type StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
 import { changedFields } from '../../../src-enclave/common/schemas/study/term-differences.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { planForm } from '../../../src-enclave/programs/office/plan-form.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -8,7 +8,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { systemClock } from '../../../src-enclave/common/base/clock.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { TransferTransport } from '../../../src-enclave/security/channel/transfers.ts';
-import { describeRowsUsed } from '../../../src-enclave/programs/cli/describe-rows-used.ts';
+import { describeRowsUsed } from '../../../src-enclave/programs/cli/study/describe-rows-used.ts';
 import { notifyLeaving } from '../../../src-enclave/programs/hospital/hospital-leaving.ts';
 import { sumId } from '../../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
 import { leavingJobSchema } from '../../../src-enclave/common/schemas/study/hospital-job.ts';

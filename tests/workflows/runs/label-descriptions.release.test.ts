@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { chosenRunSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { samples } from '../../../src-enclave/common/schemas/datasets/samples.ts';

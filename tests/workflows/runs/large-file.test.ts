@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { chosenOptions } from '../../../src-enclave/workflows/runs/plan/chosen-options.ts';
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';

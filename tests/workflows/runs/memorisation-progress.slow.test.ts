@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { assetPath } from '../../../src-enclave/common/base/assets.ts';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { train } from '../../../src-enclave/workflows/runs/train.ts';
 import { goldenJson } from '../../support/golden.ts';
 import { writeRandomModel } from '../../support/random-model.ts';

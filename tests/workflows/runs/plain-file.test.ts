@@ -2,7 +2,7 @@
 
 import { appendFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { splitSha256 } from '../../../src-enclave/data/rows/split.ts';
 import type { AccessRequest, OpenDatasets } from '../../../src-enclave/data/registry/dataset-access.ts';
 import type { TaskDataset } from '../../../src-enclave/data/rows/task-data.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { closingTable } from '../../../src-enclave/programs/cli/closing-table.ts';
+import { closingTable } from '../../../src-enclave/programs/cli/train/closing-table.ts';
 import type { Metrics } from '../../../src-enclave/common/schemas/results/metrics.ts';
 import { writeSmallData } from '../../support/cli-data.ts';
 import { runHere } from '../../support/cli-here.ts';

@@ -13,7 +13,7 @@ import { firstTokenFiles, writeFiles } from '../../support/pooling-files.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
-import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 
 async function setUp() {
   const folder = temporaryFolder();

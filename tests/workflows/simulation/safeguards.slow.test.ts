@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
-import { parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { train } from '../../../src-enclave/workflows/runs/train.ts';
 import { simulate } from '../../../src-enclave/workflows/simulation/simulate.ts';
 import { adapterDigest } from '../../support/cli-runs.ts';

@@ -22,7 +22,7 @@ export type PatientColumn = { readonly name: string; readonly kind: (typeof kind
 
 /** Returns the columns that may identify the patient, best first. */
 export function patientColumns(names: readonly string[]): readonly PatientColumn[] {
-  // REDCap's record ID can have any name, and directly precedes REDCap's own columns (data/readers/redcap-rows.ts).
+  // REDCap's record ID can have any name, and directly precedes REDCap's own columns (data/readers/clinical/redcap-rows.ts).
   const recordId = names[names.findIndex((name) => redcapColumn.test(name)) - 1];
   const columns = [
     ...(recordId === undefined ? [] : [{ name: recordId, kind: 'patient-id' } as const]),

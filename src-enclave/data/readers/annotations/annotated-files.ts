@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 
 import { quantity } from '../../../common/i18n/failure-messages.ts';
 import { sha256Hex } from '../../../common/base/digest.ts';
-import { maximumDocumentBytes } from '../document-reader.ts';
+import { maximumDocumentBytes } from '../documents/document-reader.ts';
 import { guessEncoding } from '../guess-encoding.ts';
 import { quietly, readText, type ReadContext, type Records } from '../read-context.ts';
 import { ReadProgress } from '../read-progress.ts';

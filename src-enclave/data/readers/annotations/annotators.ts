@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 
 import { sha256Hex } from '../../../common/base/digest.ts';
 import { writtenSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
-import { listOf, parseJson } from '../json-value.ts';
+import { listOf, parseJson } from '../tables/json-value.ts';
 import { maximumKnownIds } from '../limits.ts';
 import { quietly, type ReadContext, type Records } from '../read-context.ts';
 import { invalid } from '../source-failure.ts';

@@ -2,7 +2,7 @@
 // control of the labelling interface, named by its `from_name`. Skipped annotations (`was_cancelled`), drafts and model predictions are not
 // used as labels.
 
-import { isObject, listOf, member, textAt } from '../json-value.ts';
+import { isObject, listOf, member, textAt } from '../tables/json-value.ts';
 import type { RowLog } from '../row-log.ts';
 import { noteAnnotations } from './annotation-notes.ts';
 

@@ -1,7 +1,7 @@
 // Converts a task from Prodigy's `db-out` (prodi.gy/docs/api-interfaces) to a plain row. A task's `answer` is "accept", "reject" (the label
 // or the spans are wrong) or "ignore". After binary annotations are merged, each span has its own `answer`.
 
-import { listOf, member, textAt } from '../json-value.ts';
+import { listOf, member, textAt } from '../tables/json-value.ts';
 import type { RowLog } from '../row-log.ts';
 import { noteAnnotations } from './annotation-notes.ts';
 

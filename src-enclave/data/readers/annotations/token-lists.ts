@@ -4,9 +4,9 @@
 
 import { spansCell } from '../../../common/schemas/tasks/spans/span-cell.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
-import { listOf, member, parseJson } from '../json-value.ts';
+import { listOf, member, parseJson } from '../tables/json-value.ts';
 import { maximumLineBytes } from '../limits.ts';
-import { openParquet } from '../parquet.ts';
+import { openParquet } from '../tables/parquet.ts';
 import type { ProbedFile } from '../probe-file.ts';
 import { selectedColumns, type ReadContext, type Records } from '../read-context.ts';
 import { invalid } from '../source-failure.ts';

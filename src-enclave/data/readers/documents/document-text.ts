@@ -5,12 +5,12 @@ import { isUtf8 } from 'node:buffer';
 
 import type { Phrase } from '../../../common/base/failure.ts';
 import { encodingNames } from '../../../common/schemas/datasets/source-kinds.ts';
-import { documentKind } from '../document-reader.ts';
-import type { DocumentAnswer, DocumentRequest } from '../document-reader.ts';
+import { documentKind } from './document-reader.ts';
+import type { DocumentAnswer, DocumentRequest } from './document-reader.ts';
 import { decodeWhole } from '../encoding.ts';
 import { guessEncoding } from '../guess-encoding.ts';
 import { maximumLineBytes } from '../limits.ts';
-import { rawMessageIn } from '../raw-messages.ts';
+import { rawMessageIn } from '../clinical/raw-messages.ts';
 import { formatBytes } from '../source-failure.ts';
 import type { Encoding, RowErrorKind } from '../source-types.ts';
 import { isCda, textOfCda } from './cda-text.ts';

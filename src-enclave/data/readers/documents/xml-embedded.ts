@@ -3,8 +3,8 @@
 
 import { escapeUTF8 } from 'entities/escape';
 
-import { documentKind } from '../document-reader.ts';
-import { decoded } from '../escaped-cells.ts';
+import { documentKind } from './document-reader.ts';
+import { decoded } from '../tables/escaped-cells.ts';
 import { textIn } from './cda-text.ts';
 import type { ExtractedText, Remark } from './page.ts';
 import { isRtf } from './rtf-text.ts';

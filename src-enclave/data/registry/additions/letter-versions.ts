@@ -3,7 +3,7 @@
 import { createSecretKey } from 'node:crypto';
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import { personHash, shortHash } from '../../../security/storage/person-key.ts';
-import { isDated } from '../../readers/fhir-versions.ts';
+import { isDated } from '../../readers/clinical/fhir-versions.ts';
 import { deletedRecordIds, recordIdHash } from '../consent/withheld-values.ts';
 import type { Registry } from '../affected-runs.ts';
 import { rowValues } from '../row-values.ts';

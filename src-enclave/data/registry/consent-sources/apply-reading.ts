@@ -12,7 +12,7 @@ import {
   type PatientDecision,
   isValidConsent,
   prevailingOf,
-} from '../../readers/consent-decisions.ts';
+} from '../../readers/consent/consent-decisions.ts';
 import type { Registry } from '../affected-runs.ts';
 import { type ChangePlan, planChange } from '../consent/plan-change.ts';
 import type { RegisterRequest, Statement } from '../consent/register-request.ts';

@@ -6,7 +6,7 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { type ConsentChoice, listKinds } from '../../../common/schemas/datasets/consent-reading.ts';
 import type { Doubt } from '../../../common/schemas/datasets/patient-consent.ts';
 import { normalisedKey } from '../../../security/storage/person-key.ts';
-import { type IdList, doubtsAboutList, idsWithin, readIdList } from '../../readers/id-list.ts';
+import { type IdList, doubtsAboutList, idsWithin, readIdList } from '../../readers/consent/id-list.ts';
 import type { Statement } from '../consent/register-request.ts';
 import { stewardRequest } from '../consent/steward-request.ts';
 import { listedSpellings } from '../key-spellings.ts';

@@ -9,9 +9,9 @@ import { normalisedKey, personHash, shortHash } from '../../../security/storage/
 import type { Vault } from '../../../security/storage/vault.ts';
 import { defaultMasked } from '../../identifiers/default-redaction.ts';
 import { patientOf, readOptionsOf } from '../../import/read-source.ts';
-import { type TimeSpan, isWithin } from '../../readers/consent-decisions.ts';
-import { ConsentWatch } from '../../readers/consent-watch.ts';
-import { coveredPeriods } from '../../readers/fhir-coverage.ts';
+import { type TimeSpan, isWithin } from '../../readers/consent/consent-decisions.ts';
+import { ConsentWatch } from '../../readers/consent/consent-watch.ts';
+import { coveredPeriods } from '../../readers/clinical/fhir-coverage.ts';
 import { readRecords } from '../../readers/read-records.ts';
 import type { ReadControls } from '../../readers/source-types.ts';
 import { noRevisions, revisionObserver } from '../additions/export-revisions.ts';

@@ -8,7 +8,7 @@ import { OpenQuestion } from '../../../common/schemas/datasets/file-questions.ts
 import { emptyValue, meaningPairs } from '../../../common/schemas/datasets/open-consent-values.ts';
 import { fixedColumnKinds } from '../../../common/schemas/datasets/source-kinds.ts';
 import { findColumn } from '../../readers/column-names.ts';
-import { ConsentWatch } from '../../readers/consent-watch.ts';
+import { ConsentWatch } from '../../readers/consent/consent-watch.ts';
 import { readRecords } from '../../readers/read-records.ts';
 import type { NumberedRecord, ReadControls, ReadOptions } from '../../readers/source-types.ts';
 import { PatientColumnSearch, expectOneGrouping, type IdColumn } from './patient-column.ts';

@@ -2,7 +2,7 @@
 // counts as one value of its field. Their order is ignored, and values are compared as in exact match.
 
 import { sumBy } from '../../../common/base/sums.ts';
-import { isObject, listOf } from '../../../data/readers/json-value.ts';
+import { isObject, listOf } from '../../../data/readers/tables/json-value.ts';
 import { isSafeToQuote } from '../../../data/readers/safe-to-quote.ts';
 import type { FieldCounts, JsonScores } from '../../../common/schemas/results/generation-metrics.ts';
 import { jsonIn, normaliseAnswer, overlap } from './text-metrics.ts';

@@ -2,7 +2,7 @@
 // letters of all scripts. The functions are pure and retain no text.
 
 import { expectPositiveInteger } from '../../../common/base/expect.ts';
-import { isObject, listOf, parseJson } from '../../../data/readers/json-value.ts';
+import { isObject, listOf, parseJson } from '../../../data/readers/tables/json-value.ts';
 
 export type PrecisionRecall = { readonly precision: number; readonly recall: number; readonly f1: number };
 

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { WithdrawalRequest, WithdrawalResult } from '../../../common/schemas/datasets/data-view.ts';
 import type { Doubt } from '../../../common/schemas/datasets/patient-consent.ts';
-import { doubtsAboutList, maxListMegabytes, readIdList, type IdList } from '../../../data/readers/id-list.ts';
+import { doubtsAboutList, maxListMegabytes, readIdList, type IdList } from '../../../data/readers/consent/id-list.ts';
 import { openSourceFile, realPathOf } from '../../../data/readers/source-file.ts';
 import { commitChange } from '../../../data/registry/consent/commit-change.ts';
 import { isWholeList } from '../../../data/registry/consent/steward-lists.ts';

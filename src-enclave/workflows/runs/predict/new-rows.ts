@@ -8,7 +8,7 @@ import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { matchLabels } from '../../../data/rows/match-labels.ts';
 import { PlausibilityCheck } from '../../../data/rows/plausibility.ts';
 import { readRecords } from '../../../data/readers/read-records.ts';
-import { placeOf } from '../../../data/readers/redcap-rows.ts';
+import { placeOf } from '../../../data/readers/clinical/redcap-rows.ts';
 import type { ReadControls, ReadOptions } from '../../../data/readers/source-types.ts';
 import { ColumnFinder } from '../../../data/rows/task-rows.ts';
 import { labelOf, LabelSpelling } from '../../../common/schemas/datasets/label-spelling.ts';

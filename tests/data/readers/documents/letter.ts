@@ -1,6 +1,6 @@
 // One letter through the door that all letters come in by, without a thread of its own for each.
 
-import { DocumentReader } from '../../../../src-enclave/data/readers/document-reader.ts';
+import { DocumentReader } from '../../../../src-enclave/data/readers/documents/document-reader.ts';
 import { textOfDocument } from '../../../../src-enclave/data/readers/documents/document-text.ts';
 import type { ExtractedText } from '../../../../src-enclave/data/readers/documents/page.ts';
 import { afterAll } from 'vitest';

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { planStudy } from '../../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../../src-enclave/programs/cli/study/study-choices.ts';
 import { readForm } from '../../../../src-enclave/data/forms/read-form.ts';
 import { readSchema } from '../../../../src-enclave/data/forms/read-schema.ts';
 import { columnsInSchema, selectForm } from '../../../../src-enclave/data/forms/select-form.ts';

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { planStudy } from '../../../../src-enclave/programs/cli/study-choices.ts';
+import { planStudy } from '../../../../src-enclave/programs/cli/study/study-choices.ts';
 import { inForm } from '../../../../src-enclave/data/forms/in-form.ts';
 import { loadForms } from '../../../../src-enclave/data/forms/load-forms.ts';
 import { readForm } from '../../../../src-enclave/data/forms/read-form.ts';
