@@ -52,10 +52,10 @@ function createPlainPresenter(
       if (event.kind === 'result') write(closing(event));
       const state = progress.observe(event);
       const reading = progress.reading(event);
+      const left = reading?.secondsLeft ? `, ${describeLeft(reading.secondsLeft)}` : '';
       const told = state
         ? `${settingTitle(state.setting)}: ${formatPercentDone(state)}, ${describeRate(state)}`
-        : reading &&
-          `Reading the texts: ${formatWholePercent(reading.done / reading.total)}, ${describeLeft(reading.secondsLeft)}`;
+        : reading && `Reading the texts: ${formatWholePercent(reading.done / reading.total)}${left}`;
       if (told === null || context.nowMs() - lastStepLineMs < stepLineIntervalMs) return;
       lastStepLineMs = context.nowMs();
       write(told);

@@ -1,9 +1,10 @@
-// Computes a run's progress from its events alone: for each setting, the steps done and expected, their rate, and the remaining time. The
+// Computes a run's progress from its events alone: for each setting, the steps done and expected, and their rate. The
 // steps of a hospital that has not started are estimated from the plan until it reports its own total.
 
 import { sumBy } from '../../../common/base/sums.ts';
 import type { RunEvent, RunPlan, Setting } from '../../../common/schemas/results/run-events.ts';
 import { decodePlan, hasServerOptimiser } from '../../../common/schemas/results/decode-plan.ts';
+import { TimeLeft } from '../../../workflows/runs/plan/time-left.ts';
 
 export type SettingProgress = {
   readonly setting: Setting;
@@ -22,14 +23,15 @@ type Tally = { readonly hospitals: Map<string, Counted>; readonly firstDone: num
 type RunProgress = {
   /** Call this with every event. Returns the setting's progress for a step event, and null for any other event. */
   observe(event: RunEvent): SettingProgress | null;
-  /** Returns the progress of the model's pass over the run's texts. Null for unrelated events, and until some texts have been read. */
-  reading(event: RunEvent): (Counted & { readonly secondsLeft: number }) | null;
+  /** Returns the progress of the model's pass over the run's texts. Call it after `observe`. Null for unrelated events, and until some texts have been read. */
+  reading(event: RunEvent): (Counted & { readonly secondsLeft: number | null }) | null;
 };
 
 export function createRunProgress(nowMs: () => number): RunProgress {
   const tallies = new Map<Setting, Tally>();
   let plan: RunPlan | null = null;
-  let readsSinceMs = 0;
+  // The terminal shows the time of one stage, so the stages after it do not matter.
+  const timeLeft = new TimeLeft(true);
 
   function observeStep(event: Extract<RunEvent, { kind: 'step' }>): SettingProgress {
     const known = tallies.get(event.setting);
@@ -45,20 +47,24 @@ export function createRunProgress(nowMs: () => number): RunProgress {
     tallies.set(event.setting, tally);
     const seconds = (nowMs() - tally.firstMs) / 1000;
     const stepsPerSecond = done > tally.firstDone && seconds > 0 ? (done - tally.firstDone) / seconds : null;
-    const secondsLeft = stepsPerSecond === null ? null : (total - done) / stepsPerSecond;
-    return { setting: event.setting, done, total, loss: event.loss, stepsPerSecond, secondsLeft };
+    return {
+      setting: event.setting,
+      done,
+      total,
+      loss: event.loss,
+      stepsPerSecond,
+      secondsLeft: timeLeft.secondsInStage,
+    };
   }
 
   return {
     reading(event) {
       if (event.kind !== 'states' || event.hospital !== null) return null;
       const { doneBytes: done, totalBytes: total } = event;
-      if (done === 0) readsSinceMs = nowMs();
-      return done === 0
-        ? null
-        : { done, total, secondsLeft: (((nowMs() - readsSinceMs) / 1000) * (total - done)) / done };
+      return done === 0 ? null : { done, total, secondsLeft: timeLeft.secondsInStage };
     },
     observe(event) {
+      timeLeft.apply(event, nowMs());
       if (event.kind === 'started') plan = event.plan;
       return event.kind === 'step' ? observeStep(event) : null;
     },

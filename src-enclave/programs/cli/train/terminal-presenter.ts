@@ -85,8 +85,7 @@ export function createTerminalPresenter(
       const state = progress.observe(event);
       if (state !== null) draw(settingTitle(state.setting), state, describeRate(state));
       const reading = progress.reading(event);
-      if (reading !== null)
-        draw('Reading', reading, reading.done < reading.total ? describeLeft(reading.secondsLeft) : '');
+      if (reading !== null) draw('Reading', reading, reading.secondsLeft ? describeLeft(reading.secondsLeft) : '');
       if (event.kind === 'result') {
         closeBars();
         writeLine(closing(event));

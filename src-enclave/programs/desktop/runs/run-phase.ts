@@ -4,7 +4,7 @@
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { HospitalNow, RunNow } from '../../../common/schemas/results/run-record.ts';
 import type { EventOf, RunHistory } from '../../../reports/run-history.ts';
-import { TimeLeft } from './time-left.ts';
+import { TimeLeft } from '../../../workflows/runs/plan/time-left.ts';
 import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 
 /** True for the round of the linear stage. Hospitals report their contribution to it with the first of many sums. */

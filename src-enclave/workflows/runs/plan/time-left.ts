@@ -3,13 +3,7 @@
 
 import type { RunEvent, RunPlan } from '../../../common/schemas/results/run-events.ts';
 import type { RunEnd } from '../../../common/schemas/results/run-record.ts';
-import {
-  expectedWork,
-  shapeOfPlan,
-  stages,
-  type Stage,
-  type Work,
-} from '../../../workflows/runs/plan/expected-work.ts';
+import { expectedWork, shapeOfPlan, stages, type Stage, type Work } from './expected-work.ts';
 import type { EventOf } from '../../../reports/run-history.ts';
 import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 
@@ -81,6 +75,13 @@ export class TimeLeft {
       return Math.round(atMs + (1000 * left * seconds) / rows);
     };
     return { soonestMs: at('least'), latestMs: at('most') };
+  }
+
+  /** The seconds until the current stage ends. Null until the speed has been measured. */
+  get secondsInStage(): number | null {
+    if (this.#planned === null || this.#last === null || this.ends === null) return null;
+    const [{ stage, share }, { rows, seconds }] = [this.#last, this.#pace];
+    return ((1 - share) * this.#planned.work[stage].most * seconds) / rows;
   }
 
   /** Restarts the clock after a pause, so that the pause does not count as working time. */

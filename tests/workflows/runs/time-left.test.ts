@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { timeAhead } from '../../../src-enclave/programs/desktop/runs/estimate-duration.ts';
-import { TimeLeft } from '../../../src-enclave/programs/desktop/runs/time-left.ts';
+import { TimeLeft } from '../../../src-enclave/workflows/runs/plan/time-left.ts';
 import { parseModelConfig } from '../../../src-enclave/ml/model/parse-config.ts';
 import { chosenRunSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
