@@ -4,8 +4,7 @@
 import { fragmentKind, isValueWord, joinedLabels } from '../data/rows/label-shapes.ts';
 import type { DatasetCard } from '../common/schemas/datasets/dataset.ts';
 import { hasLabelSets, hasOffsets, hasTarget, isGenerative } from '../common/schemas/tasks/index.ts';
-import type { Catalogue } from '../common/i18n/en/index.ts';
-import { type DataNote, noteOf } from '../common/i18n/note-messages.ts';
+import { type DataNote, type NoteCode, noteOf } from '../common/i18n/note-messages.ts';
 import type { SourceKind } from '../common/schemas/datasets/source-kinds.ts';
 
 /** The parts of a card that the conditions use. A process that trains receives no `columns` and no `statistics`. */
@@ -13,7 +12,7 @@ type Card = Pick<DatasetCard, 'source' | 'task' | 'labels'> &
   Partial<Pick<DatasetCard, 'labelled' | 'toLabel' | 'columns' | 'statistics' | 'form'>>;
 
 type Fault = {
-  readonly code: keyof Catalogue['notes'];
+  readonly code: NoteCode;
   /** The first `readersVersion` that does not have this bug. */
   readonly fixedInVersion: number;
   readonly kinds: readonly SourceKind[];

@@ -183,6 +183,7 @@ describe.each(all.filter(isBuilt))('$model/$name', ({ model, name }) => {
     const step = await executor.compile(definition.program(bucket, 'train'));
     const state = initAdamW(values.length);
     const { lr, betas, eps, weight_decay: weightDecay } = golden.optimizer;
+    expect({ betas, eps }).toEqual({ betas: [0.9, 0.999], eps: 1e-8 });
     const losses: number[] = [];
     const runStep = async (): Promise<Float32Array> => {
       const { outputs, gradients } = await step.run({
@@ -195,9 +196,8 @@ describe.each(all.filter(isBuilt))('$model/$name', ({ model, name }) => {
     };
     for (let i = 0; i < 5; i++) {
       updateAdamW(state, values, await runStep(), {
-        segments: [{ start: 0, end: values.length, learningRate: lr, weightDecay }],
-        betas,
-        epsilon: eps,
+        segments: [{ start: 0, end: values.length, learningRate: lr }],
+        weightDecay,
       });
     }
     await runStep();

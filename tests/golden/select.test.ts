@@ -70,13 +70,11 @@ describe.each(cases)('$name', ({ name }) => {
           start: row * hidden,
           end: (row + 1) * hidden,
           learningRate: numberOf(lr),
-          weightDecay: numberOf(decay),
         }));
       for (let step = 0; step < numberOf(steps); step++)
         updateAdamW(state, weight, floats(file, `grad_${matrix}.${step}`), {
           segments,
-          betas: [0.9, 0.999],
-          epsilon: 1e-8,
+          weightDecay: numberOf(decay),
         });
       expect(largestDifference(weight, floats(file, `rowmask.r${ratio}.${matrix}`))).toBeLessThan(1e-6);
     }

@@ -159,7 +159,7 @@ export function simulateEvents(options: SimulateOptions = {}): RunEvent[] {
   });
   events.push(
     { kind: 'status', message: 'Training 4 hospitals.' },
-    { kind: 'warning', code: 'data-truncated', message: '127 texts were longer than 128 tokens and were cut.' },
+    { kind: 'warning', code: 'data-note', message: '127 texts were longer than 128 tokens and were cut.' },
     evaluate(0, 1 / labels.length, 'validation'),
   );
   for (let round = 1; round <= rounds; round += 1) {

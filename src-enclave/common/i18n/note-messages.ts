@@ -5,7 +5,11 @@ import type { codedNoteSchema, dataNoteSchema } from '../schemas/datasets/notes.
 import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { messageFor, terminalMessageFor } from './sentence.ts';
+import type { Catalogue } from './en/index.ts';
+import type { KeyIn } from './message.ts';
 
+/** The code of a new note. A stored one may come from another release. */
+export type NoteCode = KeyIn<Catalogue['notes']>;
 export type CodedNote = Readonly<z.infer<typeof codedNoteSchema>>;
 export type DataNote = Readonly<z.infer<typeof dataNoteSchema>>;
 
@@ -25,7 +29,7 @@ export function renderNote({ code, args }: CodedNote, language: ResultLanguage):
 }
 
 /** Creates a note. @param more Extra text for the terminal only, such as a position in the file or a flag. */
-export function noteOf<const Code extends string>(code: Code, args: CodedNote['args'] = {}, more = '') {
+export function noteOf<const Code extends NoteCode>(code: Code, args: CodedNote['args'] = {}, more = '') {
   const text = terminalMessageFor(`notes.${code}`, writtenArgs(args, 'en')) ?? code;
   return { code, message: `${text} ${more}`.trim(), args };
 }

@@ -64,6 +64,15 @@ export const recipeOptions = (values: Always & Given): Always & Maybe<IfChosen> 
     (_, name) => values[name],
   );
 
+const ifChosen = agreed.filter(([, { recorded }]) => recorded === 'if-chosen');
+export type IfChosenName = keyof IfChosen;
+/** The options that a recipe holds only if the user chose them. */
+export const ifChosenNames = Object.values(byName<Record<string, IfChosenName>>(ifChosen, (_, name) => name));
+
+/** Returns those options, with `undefined` for each that has its default. */
+export const ifChosenOptions = (values: Given): { [Name in IfChosenName]: IfChosen[Name] | undefined } =>
+  byName(ifChosen, (option, name) => (isChosen([name, option], values) ? values[name] : undefined));
+
 export const planFields = <Of extends Group>(group: Of): ZodMaybe<Planned<Of>> =>
   byName(planned(group), (option) => stored(option).optional());
 

@@ -2,7 +2,7 @@
 
 import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { checkedForm, maxFields, type Field, type Form } from '../../common/schemas/tasks/fields/form.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
+import { type NoteCode, noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { findColumn } from '../readers/column-names.ts';
 import type { Declared, Entry } from './declared.ts';
 import { columnsOfFields } from './field-columns.ts';
@@ -37,7 +37,7 @@ type SchemaForm = {
 
 const maxNames = 30;
 
-function noteOn(code: string, entries: readonly Entry[], more = ''): readonly DataNote[] {
+function noteOn(code: NoteCode, entries: readonly Entry[], more = ''): readonly DataNote[] {
   const all = entries.map(({ name }) => name);
   const names = [...all.slice(0, maxNames), ...(all.length > maxNames ? [`… (+${all.length - maxNames})`] : [])];
   return all.length === 0 ? [] : [noteOf(code, { names: names.join(', ') }, more)];
@@ -60,7 +60,7 @@ function byReason(declared: Declared, columns: ReadonlyMap<string, string>, sele
   const taken = new Set(others.flatMap((name) => find(findColumn(heads, name) ?? name)));
   const [all, wanted] = [declared.entries.filter((entry) => !taken.has(entry)), new Set(confirmed.flatMap(find))];
   const hasAnyColumn = all.some(({ name, field }) => typeof field !== 'string' && columns.has(name));
-  const reasonOf = (entry: Entry): string | null => {
+  const reasonOf = (entry: Entry) => {
     const { name, field, onRequest } = entry;
     if (declared.recordId === undefined) return null;
     if (typeof field === 'string') return 'skipped';

@@ -8,11 +8,11 @@ import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { optionsOf, type Field } from '../../common/schemas/tasks/fields/form.ts';
 import { inferField, type CellRow } from '../../common/schemas/tasks/fields/infer-field.ts';
 import { decimalMarkIn, findNumbers, numberReader } from '../../common/schemas/tasks/fields/numbers.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
+import { noteOf, type DataNote, type NoteCode } from '../../common/i18n/note-messages.ts';
 import { looksLikeCode, missingCode, numberIn, numericCodes, type Sampled } from './missing-codes.ts';
 import { boxLabel, plainLabel } from './redcap-dictionary.ts';
 
-type Rewriting = { readonly rewrite: (cell: string) => string; readonly note?: string };
+type Rewriting = { readonly rewrite: (cell: string) => string; readonly note?: NoteCode };
 
 const twoWays = /^-?[1-9]\d{0,2}[.,]\d{3}$/;
 

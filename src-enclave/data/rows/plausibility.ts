@@ -15,7 +15,7 @@ import {
   type Task,
 } from '../../common/schemas/tasks/index.ts';
 import type { WordCuts } from '../../common/schemas/tasks/spans/span-cell.ts';
-import { noteOf, type CodedNote, type DataNote } from '../../common/i18n/note-messages.ts';
+import { type NoteCode, noteOf, type CodedNote, type DataNote } from '../../common/i18n/note-messages.ts';
 import { ignoredFieldTest } from './ignored-fields.ts';
 import { fragmentKind, isValueWord, joinedLabels, loneListNumber } from './label-shapes.ts';
 import type { SourceRecord } from '../readers/source-types.ts';
@@ -57,7 +57,7 @@ type CheckOptions = {
   readonly known?: readonly string[] | undefined;
 };
 
-const finding = (code: string, isStrong: boolean, args: CodedNote['args']): DataNote =>
+const finding = (code: NoteCode, isStrong: boolean, args: CodedNote['args']): DataNote =>
   noteOf(code, { ...args, evidence: isStrong ? 'strong' : 'weak' });
 
 /** True for several codes or measurements. A time, a number with a decimal comma and token numbers (1 2 3) are not a series. */
@@ -227,7 +227,7 @@ export class PlausibilityCheck {
   }
 
   /** Returns a note that names the first line from which one of these labels was split, if there is one. */
-  #splitNote(code: string, labels: readonly string[], isStrong = true): DataNote | null {
+  #splitNote(code: NoteCode, labels: readonly string[], isStrong = true): DataNote | null {
     const lines = labels.flatMap((label) => this.#splitAt.get(label) ?? []);
     return lines.length === 0 ? null : finding(code, isStrong, { line: Math.min(...lines) });
   }

@@ -3,7 +3,7 @@
 
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { TargetSpec } from '../../common/schemas/tasks/spec.ts';
-import { type DataNote, noteOf } from '../../common/i18n/note-messages.ts';
+import { type DataNote, type NoteCode, noteOf } from '../../common/i18n/note-messages.ts';
 import type { PlausibilityCheck } from './plausibility.ts';
 import { hashOf } from '../readers/column-stats.ts';
 import type { NumberedRecord } from '../readers/source-types.ts';
@@ -14,7 +14,7 @@ const maxRememberedTexts = 5_000_000;
 
 export class RowOutcomes {
   readonly #target: TargetSpec;
-  readonly #remarked = new Map<string, { count: number; readonly rows: number[] }>();
+  readonly #remarked = new Map<NoteCode, { count: number; readonly rows: number[] }>();
   readonly #check: PlausibilityCheck | undefined;
   /** The hash of each text's outcome, by a hash of the text. */
   readonly #outcomes = new Map<number, number>();
@@ -40,7 +40,10 @@ export class RowOutcomes {
         problem: checked.wrong,
       });
     this.#check?.addSpans(checked.cuts);
-    for (const code of [...checked.remarks, ...(this.#isContradicted(text, checked.outcome) ? ['spans-differ'] : [])]) {
+    for (const code of [
+      ...checked.remarks,
+      ...(this.#isContradicted(text, checked.outcome) ? (['spans-differ'] as const) : []),
+    ]) {
       const seen = this.#remarked.get(code) ?? { count: 0, rows: [] };
       if (seen.count++ < namedRows) seen.rows.push(row + 1);
       this.#remarked.set(code, seen);

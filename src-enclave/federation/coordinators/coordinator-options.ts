@@ -11,6 +11,7 @@ import type { AfterLinearStage } from '../../ml/training/federated/stepping-plan
 import type { LinearTask } from '../../ml/training/linear/fit-linear.ts';
 import type { ContributionStore } from './contribution-store.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
+import type { AdamWSettings } from '../../ml/training/optimizer/adamw.ts';
 
 export type CoordinatorOptions = {
   /** True if the only participant is the server of a split model. Its result may be a complete model, and is published as it is. */
@@ -46,7 +47,8 @@ export type LinearPlan = LinearTerms & { readonly task: LinearTask; readonly ini
 
 export type RoundCoordinatorOptions = CoordinatorOptions & { readonly linear?: LinearPlan | undefined };
 
-export type SteppingPlan = {
+/** The optimiser's settings do not apply to head-only steps, which have their own L2 penalty. */
+export type SteppingPlan = AdamWSettings & {
   /** Returns the batch size, the steps per round and the learning-rate factor for the total row count of all hospitals. */
   readonly lengthFor: (rows: number, afterLinear?: AfterLinearStage) => Pick<Stepping, 'batch' | 'steps' | 'rateShare'>;
   /** True if the user did not fix the length of training, so that it adapts to the loss. */
@@ -57,8 +59,6 @@ export type SteppingPlan = {
   readonly isCompressed?: boolean | undefined;
   readonly rateOf: (tensor: string) => number;
   readonly warmupFraction: number;
-  /** The default is 0. It does not apply to head-only steps, which have their own L2 penalty. */
-  readonly weightDecay?: number | undefined;
   /** The maximum number of restarts with lower learning rates if the model learns nothing. The default is 0. */
   readonly restarts?: number | undefined;
   readonly divergence?: DivergenceCheck | undefined;

@@ -229,7 +229,7 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
     const isOfHead = isHeadStep(stepping, round);
     const gradientNorm = isOfHead
       ? this.#learnHead(mean)
-      : this.#optimiser.take(mean, this.#rate(), this.plan.weightDecay, (name) => this.#rateOf(name));
+      : this.#optimiser.take(mean, this.#rate(), this.plan, (name) => this.#rateOf(name));
     this.outbox.tell({ kind: 'step-completed', round, rounds, step, steps, loss, gradientNorm });
     if (isOfHead) return;
     this.change(withStep(stepping, loss, gradientNorm));
@@ -247,7 +247,7 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
     const head = expectDefined(this.plan.head, 'plan for the head-only steps');
     const gradient = withPenalty(mean, this.values, head, rowsOf(stepping));
     const rateOf = (name: string): number => (head.tensors.includes(name) ? head.rate : 0);
-    const gradientNorm = this.#optimiser.take(gradient, this.#rate(), 0, rateOf);
+    const gradientNorm = this.#optimiser.take(gradient, this.#rate(), {}, rateOf);
     if (step === headSteps) this.#optimiser.reset(this.#optimiser.copy());
     this.change({ taken: step === headSteps ? 0 : step });
     return gradientNorm;

@@ -9,7 +9,7 @@ import {
   splitParameters,
   type ParameterLayout,
 } from '../../ml/engine/parameter-layout.ts';
-import { updateAdamW, type AdamWState } from '../../ml/training/optimizer/adamw.ts';
+import { adamWSettings, type AdamWSettings, updateAdamW, type AdamWState } from '../../ml/training/optimizer/adamw.ts';
 import { clipByGlobalNorm } from '../../ml/training/optimizer/clip.ts';
 import { maxGradientNorm } from '../../ml/training/scale-to-dataset.ts';
 
@@ -72,16 +72,15 @@ export class StepOptimiser {
   }
 
   /** Takes one step, and returns the gradient's norm before clipping. @param factor The learning-rate factor from the schedule. */
-  take(gradient: NamedTensors, factor: number, weightDecay = 0, rateOf = this.#rateOf): number {
+  take(gradient: NamedTensors, factor: number, settings: AdamWSettings = {}, rateOf = this.#rateOf): number {
     joinParameters(this.#layout, gradient, this.#gradients);
     const norm = clipByGlobalNorm(this.#gradients, maxGradientNorm);
     const segments = this.#layout.entries.map(({ name, offset, length }) => ({
       start: offset,
       end: offset + length,
       learningRate: factor * rateOf(name),
-      weightDecay,
     }));
-    updateAdamW(this.#adam, this.#parameters, this.#gradients, { segments, betas: [0.9, 0.999], epsilon: 1e-8 });
+    updateAdamW(this.#adam, this.#parameters, this.#gradients, { segments, ...adamWSettings(settings) });
     return norm;
   }
 

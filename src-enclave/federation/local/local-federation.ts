@@ -13,11 +13,12 @@ import {
   type TrainingResult,
 } from '../participants/participant.ts';
 import { memoryTransport, type MemoryTransport } from '../../security/channel/transport.ts';
+import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 
 export type FederationEvent<TrainingEvent> =
   | CoordinatorEvent
   | { readonly kind: 'training'; readonly hospital: string; readonly round: number; readonly event: TrainingEvent }
-  | { readonly kind: 'warning'; readonly hospital: string; readonly code: string; readonly message: string };
+  | { readonly kind: 'warning'; readonly hospital: string; readonly code: WarningCode; readonly message: string };
 
 type FederationOptions<TrainingEvent> = {
   readonly coordinator: AnyCoordinator;

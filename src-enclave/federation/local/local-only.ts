@@ -28,7 +28,7 @@ import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
-export type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
+export type LocalRecipe = Omit<TrainerNumbers, keyof TrainingNumbers> & {
   /** The site's index, which selects its stream of random numbers. */
   readonly stream: number;
   readonly numbers: (texts: readonly EncodedText[], plan: TuningPlan) => TrainingNumbers;

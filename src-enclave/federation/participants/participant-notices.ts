@@ -4,8 +4,14 @@ import { assertNever } from '../../common/base/expect.ts';
 import type { Failure } from '../../common/base/failure.ts';
 import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import type { MessageOf } from '../coordinators/common-coordinator.ts';
+import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 
-type Warning = { readonly kind: 'warning'; readonly code: string; readonly message: string; readonly round?: number };
+type Warning = {
+  readonly kind: 'warning';
+  readonly code: WarningCode;
+  readonly message: string;
+  readonly round?: number;
+};
 
 export const linearStageAbandoned: Warning = {
   kind: 'warning',

@@ -10,12 +10,13 @@ import { divergenceCheckOf } from '../training/divergence.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import { policyOf, tuningConstants, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
+import { adamWSettings, type AdamWSettings } from '../training/optimizer/adamw.ts';
 
-export type TrainerNumbers = TrainingNumbers & {
-  readonly seed: number;
-  readonly weightDecay?: number | undefined;
-  readonly warmup?: number | undefined;
-};
+export type TrainerNumbers = TrainingNumbers &
+  AdamWSettings & {
+    readonly seed: number;
+    readonly warmup?: number | undefined;
+  };
 
 /** Returns the share of steps in which the learning rates rise. By default, classifiers and DP-SGD have none in rounds. */
 export function warmupOf(recipe: Recipe): number {
@@ -33,7 +34,7 @@ export const trainerNumbers = (recipe: Recipe): TrainerNumbers & RecordedPolicy 
 
 /** Returns the coordinator's plan for synchronous training, or null for training in rounds. */
 export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
-  const { task, adapter, tuningPolicy, batch, weightDecay, restarts, dpSgd, federation } = recipe;
+  const { task, adapter, tuningPolicy, batch, restarts, dpSgd, federation } = recipe;
   if (federation?.mode !== 'steps') return null;
   const { rounds, aggregation, steps, linear } = federation;
   return {
@@ -49,7 +50,7 @@ export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
       noisySteps: dpSgd?.steps,
       warmup: warmupOf(recipe),
     }),
-    weightDecay,
+    ...adamWSettings(recipe),
     restarts: restarts ?? undefined,
     divergence: divergenceCheckOf(recipe),
     head: steps.head ?? undefined,
@@ -64,7 +65,7 @@ export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
  * @param stream The hospital's index, which selects its random stream.
  */
 export function trainerOptions(recipe: TrainerNumbers, steps: number, stream = 0, round = 1): TrainerOptions {
-  const { seed, epochs, batch, learningRate, headLearningRate, weightDecay = 0, warmup = 0 } = recipe;
+  const { seed, epochs, batch, learningRate, headLearningRate, warmup = 0 } = recipe;
   return {
     seed,
     stream,
@@ -74,7 +75,7 @@ export function trainerOptions(recipe: TrainerNumbers, steps: number, stream = 0
     microBatchSize: batch,
     learningRate,
     headLearningRate,
-    weightDecay,
+    ...adamWSettings(recipe),
     maxGradientNorm,
     schedule: linearSchedule(steps, warmup),
   };

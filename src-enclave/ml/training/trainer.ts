@@ -7,7 +7,14 @@ import { cancellation, Failure } from '../../common/base/failure.ts';
 import { createRandom } from '../../common/base/random.ts';
 import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
-import { initAdamW, updateAdamW, type AdamWSegment, type AdamWState } from './optimizer/adamw.ts';
+import {
+  adamWSettings,
+  type AdamWSettings,
+  initAdamW,
+  updateAdamW,
+  type AdamWSegment,
+  type AdamWState,
+} from './optimizer/adamw.ts';
 import { chunk, planEpoch } from './batching/batches.ts';
 import { addScaled } from './batching/window-steps.ts';
 import { labelledCount } from './batching/collate.ts';
@@ -20,7 +27,7 @@ import { DpSgdGradients, type DpSgdOptions } from './dp/dp-sgd.ts';
 import { scheduleFactor, type Schedule } from './optimizer/schedule.ts';
 import { tensorRates } from './optimizer/tensor-rates.ts';
 
-export type TrainerOptions = {
+export type TrainerOptions = AdamWSettings & {
   readonly seed: number;
   /** The stream of random numbers to use. Each hospital has a different one. */
   readonly stream: number;
@@ -32,7 +39,6 @@ export type TrainerOptions = {
   readonly microBatchSize: number;
   readonly learningRate: number;
   readonly headLearningRate: number;
-  readonly weightDecay: number;
   readonly maxGradientNorm: number;
   /** The learning-rate schedule over the steps of all rounds. */
   readonly schedule: Schedule;
@@ -173,7 +179,6 @@ export class Trainer {
         start: offset,
         end: offset + length,
         learningRate: factor * rateOf(name),
-        weightDecay: this.#options.weightDecay,
       }));
   }
 
@@ -259,8 +264,7 @@ export class Trainer {
       const factor = scheduleFactor(schedule, globalStep);
       updateAdamW(this.#adam, this.parameters, this.#sum, {
         segments: this.#segments(factor),
-        betas: [0.9, 0.999],
-        epsilon: 1e-8,
+        ...adamWSettings(this.#options),
       });
       this.#lossSum += loss;
       yield { step: step + 1, steps, loss, learningRate: learningRate * factor, gradientNorm, tokens };

@@ -107,9 +107,7 @@ async function load({
   step = async () => {
     const { outputs, gradients } = await compiled.run({ inputs, parameters, dropout: { seed: 0, step: state.step } });
     updateAdamW(state, parameters, gradients, {
-      segments: [{ start: 0, end: length, learningRate: 1e-3, weightDecay: 0 }],
-      betas: [0.9, 0.999],
-      epsilon: 1e-8,
+      segments: [{ start: 0, end: length, learningRate: 1e-3 }],
     });
     return expectDefined(outputs.get('loss')?.[0], 'loss');
   };

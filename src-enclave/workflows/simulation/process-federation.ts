@@ -22,6 +22,7 @@ import type { SimulatedStudy } from './simulated-study.ts';
 import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
 import { grantJson } from '../../security/storage/key-grant.ts';
 import { readStored } from '../../common/base/read-if-exists.ts';
+import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 
 type Of<Kind extends HospitalEvent['kind']> = Extract<HospitalEvent, { kind: Kind }>;
 
@@ -147,7 +148,7 @@ export class ProcessFederation {
     }
   }
 
-  note(message: string, code?: string): void {
+  note(message: string, code?: WarningCode): void {
     this.#notes.push(code === undefined ? { kind: 'status', message } : { kind: 'warning', code, message });
     this.#wake?.();
   }

@@ -2,10 +2,8 @@ import { describe, expect, it } from 'vitest';
 
 import { initAdamW, updateAdamW } from '../../../src-enclave/ml/training/optimizer/adamw.ts';
 
-const options = { betas: [0.9, 0.999], epsilon: 1e-8 } as const;
-const whole = (length: number, learningRate = 5e-3, weightDecay = 0.01) => [
-  { start: 0, end: length, learningRate, weightDecay },
-];
+const options = { weightDecay: 0.01 };
+const whole = (length: number, learningRate = 5e-3) => [{ start: 0, end: length, learningRate }];
 
 describe('updateAdamW', () => {
   // torch 2.15, torch.optim.AdamW(lr 5e-3, betas 0.9 0.999, eps 1e-8, weight_decay 0.01), float32.
@@ -45,20 +43,20 @@ describe('updateAdamW', () => {
     const gradients = Float32Array.of(1, 2, 3, 4, 5);
     const together = Float32Array.of(1, 1, 1, 1, 1);
     const segments = [
-      { start: 0, end: 2, learningRate: 1e-3, weightDecay: 0 },
-      { start: 3, end: 5, learningRate: 1e-2, weightDecay: 0.1 },
+      { start: 0, end: 2, learningRate: 1e-3 },
+      { start: 3, end: 5, learningRate: 1e-2 },
     ];
     updateAdamW(initAdamW(5), together, gradients, { ...options, segments });
     const [left, right] = [Float32Array.of(1, 1), Float32Array.of(1, 1)];
-    updateAdamW(initAdamW(2), left, gradients.subarray(0, 2), { ...options, segments: whole(2, 1e-3, 0) });
-    updateAdamW(initAdamW(2), right, gradients.subarray(3), { ...options, segments: whole(2, 1e-2, 0.1) });
+    updateAdamW(initAdamW(2), left, gradients.subarray(0, 2), { ...options, segments: whole(2, 1e-3) });
+    updateAdamW(initAdamW(2), right, gradients.subarray(3), { ...options, segments: whole(2, 1e-2) });
     expect([...together]).toEqual([...left, 1, ...right]);
   });
 
   it('moves by the learning rate against the sign of the first gradient, whatever its size', () => {
     for (const gradient of [1e-3, 1, 1e6]) {
       const parameters = Float32Array.of(0);
-      updateAdamW(initAdamW(1), parameters, Float32Array.of(gradient), { ...options, segments: whole(1, 0.125, 0) });
+      updateAdamW(initAdamW(1), parameters, Float32Array.of(gradient), { ...options, segments: whole(1, 0.125) });
       expect(parameters[0]).toBeCloseTo(-0.125, 4);
     }
   });
@@ -71,7 +69,7 @@ describe('updateAdamW', () => {
       () =>
         updateAdamW(state, parameters, new Float32Array(length).fill(1), {
           ...options,
-          segments: segments.map(([start, end]) => ({ start, end, learningRate: 1, weightDecay: 0 })),
+          segments: segments.map(([start, end]) => ({ start, end, learningRate: 1 })),
         });
     expect(attempt([[0, 3]], 2)).toThrow(RangeError);
     expect(attempt([[0, 4]])).toThrow(RangeError);

@@ -106,7 +106,7 @@ describe('plain lines', () => {
     expect(stepLines[1]).toBe('Training: 25% (step 100 of 400), loss 0.500, 10.0 steps/s, 30 s left');
     presenter.show(roundEvent);
     presenter.show(evaluationEvent);
-    presenter.show({ kind: 'warning', code: 'x', message: 'Three texts were cut.' });
+    presenter.show({ kind: 'warning', code: 'text-truncated', message: 'Three texts were cut.' });
     presenter.note('Stopping.');
     presenter.close();
     expect(context.stdout.lines.slice(linesOfPlan + 4)).toEqual([

@@ -19,7 +19,7 @@ const contributed = { kind: 'contributed', round: 1, examples: 64, loss: 0.6 } a
 const published = { kind: 'published', round: 1, hospitals: 2, loss: 0.58, adapterHash: 'a' } as const;
 const offline = { kind: 'offline', code: 'x', message: 'Nothing listens.', sinceMs: 0, retryInMs: 500 } as const;
 /** Steps do not write the file each time; this does. */
-const warning = { kind: 'warning', code: 'x', message: 'A warning.' } as const;
+const warning = { kind: 'warning', code: 'late', message: 'A warning.' } as const;
 const start = '1970-01-01T00:00:00.000Z';
 
 /** The sentence after these events, all at the same time. */

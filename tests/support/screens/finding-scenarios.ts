@@ -94,7 +94,7 @@ function withTestRun(): AppState {
 function stoppedEarly(): readonly RunEvent[] {
   const events = rareFindingEvents();
   const end = events.findIndex((event) => event.kind === 'evaluation' && event.round === 1);
-  const note = { code: 'cases-few', args: { count: 12, all: 36, label: 'yes' } };
+  const note = { code: 'cases-few', args: { count: 12, all: 36, label: 'yes' } } as const;
   return [
     ...events.slice(0, end),
     { kind: 'warning', code: note.code, message: 'Too few cases.', note },

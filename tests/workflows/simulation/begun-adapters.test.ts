@@ -45,10 +45,10 @@ it.each([
   );
   const before = parameters.slice();
   const state = initAdamW(parameters.length);
-  const segments = [{ start: 0, end: parameters.length, learningRate: 1e-2, weightDecay: 0 }];
+  const segments = [{ start: 0, end: parameters.length, learningRate: 1e-2 }];
   for (let step = 0; step < 3; step++) {
     const { gradients } = await session.step(texts, 4, 4, parameters, { seed: 1, step });
-    updateAdamW(state, parameters, gradients, { segments, betas: [0.9, 0.999], epsilon: 1e-8 });
+    updateAdamW(state, parameters, gradients, { segments });
   }
   expect(await lossOf(session, parameters)).toBeLessThan(loss);
   for (const { name, offset, length } of definition.layout.entries)

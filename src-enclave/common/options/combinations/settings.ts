@@ -6,6 +6,7 @@ import { isLinearExtractor } from '../../schemas/tasks/fields/options.ts';
 import { hasFields, type Task } from '../../schemas/tasks/index.ts';
 import { minHospitalsInSum, needsRounds, type AggregationRule } from '../../wire/aggregation-rule.ts';
 import { keepsModelOnServer, type ModelOwner } from '../model-owner.ts';
+import { ifChosenNames } from '../recorded.ts';
 
 type Values = {
   task: Task;
@@ -86,8 +87,9 @@ export const shieldedFlag = ({ method, shielded }: Pick<Choices, 'method' | 'shi
   method === 'shielded' ? '--method shielded' : shielded === true && '--shielded';
 
 const tuningOptions = [
-  'from adapter rank alpha dropout targets rslora dora biases virtualTokens projection spf frozenLayers cut',
-  'epochs batch learningRate headLearningRate warmup weightDecay patience rounds budget',
+  'from adapter rank alpha dropout targets rslora virtualTokens projection spf frozenLayers cut',
+  'epochs batch learningRate headLearningRate patience rounds budget',
+  ...ifChosenNames,
 ].flatMap((names) => names.split(' '));
 
 export const countOptions = ['results', 'compareAlone', 'jsonFields', 'subgroups', 'validators', 'validate'] as const;

@@ -21,6 +21,7 @@ import { taskNames, type Task } from '../tasks/index.ts';
 
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
 import { tuningPolicySchema } from '../../options/tuning-policy.ts';
+import { warningCodeSchema } from './warning-code.ts';
 
 /** The training that a metric belongs to. `localOnly` is one hospital on its own rows, and `federated` is all hospitals together. */
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
@@ -373,7 +374,12 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     protection: protectionSchema.optional(),
   }),
   /** A warning. For a warning about the data, `note` is a structured form that consumers can word themselves. */
-  z.object({ kind: z.literal('warning'), code: z.string(), message: z.string(), note: codedNoteSchema.optional() }),
+  z.object({
+    kind: z.literal('warning'),
+    code: warningCodeSchema,
+    message: z.string(),
+    note: codedNoteSchema.optional(),
+  }),
   /** The last event of a finished run, and the last thing that `--json` prints. */
   z.object({
     kind: z.literal('result'),

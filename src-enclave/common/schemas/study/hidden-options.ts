@@ -14,6 +14,7 @@ import {
 } from '../../wire/aggregation-rule.ts';
 import { supports } from '../tasks/index.ts';
 import { defaultMinimum, flagsOfOptions, type StudyOptions } from './study-options.ts';
+import { ifChosenNames, type IfChosenName } from '../../options/recorded.ts';
 
 /** Returns the choices on which the meaning of a hidden option can depend. */
 export const contextOf = ({ task, model, question, adapter = 'lora', epsilon, cut, together }: StudyOptions) => ({
@@ -29,7 +30,10 @@ type Aspect = keyof ReturnType<typeof contextOf>;
 
 const whatIsTrained = ['task', 'model', 'adapter', 'isPrivate', 'isSplit'] as const;
 
-/** Lists each hidden option with the choices that its value was chosen for. An option comes after the hidden options that it needs. */
+/**
+ * Lists each hidden option with the choices that its value was chosen for. An option comes after the hidden options that it needs.
+ * Those of `ifChosenNames` that depend on no choice need no entry.
+ */
 const chosenFor = {
   words: [],
   closed: [],
@@ -60,8 +64,6 @@ const chosenFor = {
   batch: whatIsTrained,
   learningRate: whatIsTrained,
   headLearningRate: whatIsTrained,
-  warmup: [],
-  weightDecay: [],
   system: ['task'],
   thinking: ['task', 'model'],
   decoding: ['task'],
@@ -70,8 +72,10 @@ const chosenFor = {
   seed: [],
 } as const satisfies { [Name in keyof StudyOptions]: readonly Aspect[] };
 
-export type HiddenOption = keyof typeof chosenFor;
-const hiddenNames = Object.keys(chosenFor).filter((name): name is HiddenOption => name in chosenFor);
+export type HiddenOption = keyof typeof chosenFor | IfChosenName;
+const aspectsOf: Readonly<Partial<Record<HiddenOption, readonly Aspect[]>>> = chosenFor;
+const listedNames = Object.keys(chosenFor).filter((name): name is HiddenOption => name in chosenFor);
+const hiddenNames = [...new Set([...listedNames, ...ifChosenNames])];
 
 /** No hidden option names a file. The values are validated with the other options when the study is planned. */
 export const hiddenOptionsSchema = z.strictObject({
@@ -155,7 +159,7 @@ export function withHiddenOptions(
   for (const { name, value, isWanted } of hidden?.options ?? []) {
     const extended = { ...options, [name]: value };
     const fits =
-      chosenFor[name].every((aspect) => context[aspect] === hidden?.context[aspect]) &&
+      (aspectsOf[name] ?? []).every((aspect) => context[aspect] === hidden?.context[aspect]) &&
       conflictsOf(extended).every((conflict) => ownConflicts.includes(conflict));
     if (!fits) unfit.push(name);
     else if (isWanted) options = extended;

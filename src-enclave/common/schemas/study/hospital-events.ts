@@ -22,6 +22,7 @@ import { membersViewSchema } from './members.ts';
 import { padWantedSchema } from './pad-use.ts';
 import { participationSchema } from '../results/stage-record.ts';
 import { failureSchema } from '../results/run-record.ts';
+import { warningCodeSchema } from '../results/warning-code.ts';
 
 /** The terminal prints these messages, so their length is not limited. */
 const wholeFailureSchema = failureSchema.extend({ detail: z.string() });
@@ -120,7 +121,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   }),
   z.object({
     kind: z.literal('warning'),
-    code: z.string(),
+    code: warningCodeSchema,
     message: z.string(),
     /** The warning with its arguments, which the app can translate. Without it, the app shows the general text for `code`. */
     note: codedNoteSchema.optional(),

@@ -24,6 +24,7 @@ import { specOf, supports, isGenerative } from '../tasks/index.ts';
 import { decodeTerms, type DecodedTerms } from './decode-terms.ts';
 import type { StudyRecipe, StudyTerms } from './stored-terms.ts';
 import { isUnattested } from './unattested.ts';
+import { ifChosenOptions } from '../../options/recorded.ts';
 
 type Parsed = ChosenIn<typeof commandOptions.study>;
 export type StudyOption = keyof Parsed;
@@ -86,6 +87,7 @@ export function optionsOfRecipe(
   const { task, rank = adapterOptions.rank.default, sparse, split } = recipe;
   const isLinear = linearForm(recipe) !== undefined;
   return {
+    ...ifChosenOptions(recipe),
     task,
     // The linear extractor is stored as a head, but it has no adapter to choose.
     adapter: isLinear ? undefined : recipe.adapter,
@@ -101,20 +103,15 @@ export function optionsOfRecipe(
             defaultTargets(task, sparse !== undefined, undefined, split !== undefined).toString(),
           ),
     rslora: recipe.rslora || undefined,
-    dora: recipe.dora,
-    biases: recipe.biases,
     virtualTokens: unlessDefault(recipe.virtualTokens, defaultVirtualTokens(task, recipe.adapter ?? 'lora')),
     projection: recipe.projection || undefined,
     spf: sparse?.ratio,
     spfRanking: unlessDefault(sparse?.ranking, adapterOptions.spfRanking.default),
-    warmup: recipe.warmup,
-    weightDecay: recipe.weightDecay,
     maxTokens: isLinear || isReadWhole(recipe) ? undefined : recipe.maxTokens,
     patientLevel: recipe.patientLevel,
     question: recipe.question,
     system: recipe.system,
     thinking: recipe.thinking,
-    decoding: unlessDefault(recipe.decoding, trainingOptions.decoding.default),
     seed: unlessDefault(recipe.seed, trainingOptions.seed.default),
     cut: split?.cut,
     states: unlessDefault(split?.format, federationOptions.states.default),

@@ -3,7 +3,7 @@
 
 import type { ResultLanguage } from '../../i18n/result-numbers.ts';
 import type { Edit } from './spans/offsets.ts';
-import type { WordCuts } from './spans/span-cell.ts';
+import type { Remark, WordCuts } from './spans/span-cell.ts';
 import type { FieldValue } from './fields/form.ts';
 
 /** The role of a column, named after the flag that selects it. */
@@ -43,7 +43,7 @@ export type TargetSpec = {
       cell: string,
       text: string,
     ) =>
-      | { readonly outcome: string; readonly remarks: readonly string[]; readonly cuts: WordCuts }
+      | { readonly outcome: string; readonly remarks: readonly Remark[]; readonly cuts: WordCuts }
       | { readonly wrong: string };
     /** Returns the text with the outcome marked up in it. */
     readonly shown: (outcome: string, text: string) => string;

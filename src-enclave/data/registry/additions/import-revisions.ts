@@ -66,8 +66,8 @@ export function revisedReading(store: Store, { answers }: Draft) {
         else counts.outdated++;
       } else yield row;
     }
-    for (const [kind, count] of Object.entries(counts))
-      if (count > 0) notes.push(noteOf(`letters-${kind}`, { rows: count }));
+    for (const kind of ['retracted', 'corrected', 'outdated'] as const)
+      if (counts[kind] > 0) notes.push(noteOf(`letters-${kind}`, { rows: counts[kind] }));
     const { reached } = await removalsElsewhere(
       store,
       { dataset, fileId: '', revisions: found, leaving: [] },

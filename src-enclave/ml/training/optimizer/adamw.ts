@@ -9,20 +9,29 @@ export type AdamWState = {
   readonly secondMoment: Float32Array;
 };
 
-/** A range of parameters [start, end) with its own learning rate and decoupled weight decay. */
+/** A range of parameters [start, end) with its own learning rate. */
 export type AdamWSegment = {
   readonly start: number;
   readonly end: number;
   readonly learningRate: number;
-  readonly weightDecay: number;
 };
 
-type AdamWOptions = {
+/** The options of the optimiser that a user can set. Every trainer and coordinator passes them on as one object. */
+export type AdamWSettings = {
+  /** The decoupled weight decay. The default is 0. */
+  readonly weightDecay?: number | undefined;
+};
+
+/** Picks the optimiser's settings from a recipe. */
+export const adamWSettings = ({ weightDecay }: AdamWSettings): AdamWSettings => ({ weightDecay });
+
+type AdamWOptions = AdamWSettings & {
   /** The segments must be ascending and disjoint. Parameters outside all segments are not updated. */
   readonly segments: readonly AdamWSegment[];
-  readonly betas: readonly [number, number];
-  readonly epsilon: number;
 };
+
+/** PyTorch's defaults (`torch.optim.AdamW`). */
+const [beta1, beta2, epsilon] = [0.9, 0.999, 1e-8];
 
 export function initAdamW(length: number): AdamWState {
   expectPositiveInteger(length, 'length');
@@ -37,7 +46,7 @@ export function updateAdamW(
   state: AdamWState,
   parameters: Float32Array,
   gradients: Float32Array,
-  { segments, betas: [beta1, beta2], epsilon }: AdamWOptions,
+  { segments, weightDecay = 0 }: AdamWOptions,
 ): void {
   checkSegments(segments, parameters.length);
   if (gradients.length !== parameters.length || state.firstMoment.length !== parameters.length)
@@ -49,7 +58,7 @@ export function updateAdamW(
     updateSegment(state, parameters, gradients, {
       start: segment.start,
       end: segment.end,
-      keep: 1 - segment.learningRate * segment.weightDecay,
+      keep: 1 - segment.learningRate * weightDecay,
       stepSize: segment.learningRate / correction1,
       rootOfCorrection2,
       beta2,

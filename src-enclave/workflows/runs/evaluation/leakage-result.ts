@@ -17,7 +17,7 @@ import { microF1 } from '../../../ml/training/evaluation/label-metrics.ts';
 import type { RunWarning } from '../plan/run-warnings.ts';
 
 export function leakageWarnings({ flags, patientColumn }: LeakedRows): readonly RunWarning[] {
-  const warning = (code: string, bits: number, verb: string, rest: string): readonly RunWarning[] => {
+  const warning = (code: RunWarning['code'], bits: number, verb: string, rest: string): readonly RunWarning[] => {
     const rows = countFlagged(flags, bits);
     const message = `${formatCount(rows)} of ${formatCount(flags.length)} test rows ${verb}${rows === 1 ? 's' : ''} ${rest}`;
     return isNoticeable(rows, flags.length) ? [{ code, message }] : [];

@@ -12,7 +12,7 @@ import {
   type FieldValue,
   type Form,
 } from '../../../common/schemas/tasks/fields/form.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
+import { type NoteCode, noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { tableWriter, type Cell } from '../predict/table-formats.ts';
 import type { FilledValue } from './form-lines.ts';
@@ -81,7 +81,7 @@ export function placeOfField({ instrument }: Field, place: ReadonlyMap<string, s
 
 /** @param places The input's headings for events and instances. */
 export function redcapNotes({ fields }: Form, places: readonly string[]): readonly DataNote[] {
-  const noteOn = (code: string, names: readonly string[], more = '') =>
+  const noteOn = (code: NoteCode, names: readonly string[], more = '') =>
     names.length === 0 ? [] : [noteOf(code, { names: names.join(', ') }, more)];
   const uncoded = fields.flatMap((field) =>
     optionsOf(field).some(({ code }) => code === undefined) ? field.name : [],

@@ -28,8 +28,9 @@ import {
 import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 import { isLinearProbe } from '../../../ml/training/head-first/frozen-model.ts';
+import type { WarningCode } from '../../../common/schemas/results/warning-code.ts';
 
-export type RunWarning = { readonly code: string; readonly message: string; readonly note?: CodedNote };
+export type RunWarning = { readonly code: WarningCode; readonly message: string; readonly note?: CodedNote };
 
 /** With fewer steps, a hospital's adapter has barely moved from its initial values. */
 const fewSteps = 30;
@@ -118,7 +119,7 @@ export function fewCasesWarnings({
   if (args === null) return [];
   // Cross-validation is not suggested if active learning chose the training rows, because they are not a random sample.
   const hasFolds = registered === null || !isActivelySampled(registered.card);
-  const note = { code: hasFolds ? 'cases-few' : 'cases-few-labelled', args };
+  const note = { code: hasFolds ? 'cases-few' : 'cases-few-labelled', args } as const;
   const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
   return [{ code: 'cases-few', message: noteOf(note.code, args, hasFolds ? how : '').message, note }];
 }
