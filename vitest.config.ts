@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { failureReporter } from './tests/runner/vitest-reporter.ts';
-import { isCore } from './tests/support/core-studies.ts';
 
 /** The programs that tests start compile our code once, not each time. */
 const env = {
@@ -60,6 +59,7 @@ export default defineConfig({
     maxWorkers: '100%',
     reporters: ['default', failureReporter, ...(jsonReport === undefined ? [] : ['json'])],
     ...(jsonReport !== undefined && { outputFile: jsonReport }),
+    tags: [{ name: 'release', description: 'A further variant in a study file, which only .ci/release runs.' }],
     sequence: { sequencer: StudiesFirst },
     projects: [
       {
@@ -73,14 +73,8 @@ export default defineConfig({
       },
       { test: { name: 'unit-vite', include: filesOf('vite'), ...patient, ...shared } },
       { test: { name: 'slow', include: filesOf('slow'), ...patient, ...native } },
-      {
-        test: {
-          name: 'studies',
-          include: isCore ? filesOf('study') : filesOf('study', 'release'),
-          ...patient,
-          ...native,
-        },
-      },
+      { test: { name: 'studies', include: filesOf('study'), ...patient, ...native } },
+      { test: { name: 'release', include: filesOf('release'), ...patient, ...native } },
       {
         test: {
           name: 'soak',

@@ -13,7 +13,6 @@ import { addTo } from '../../src-enclave/security/secagg/masks.ts';
 import { fitLinearStage } from '../../src-enclave/ml/training/linear/fit-linear.ts';
 import { packModel, unpackModel } from '../../src-enclave/ml/training/linear/published-model.ts';
 import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
-import { firstInCore } from '../support/core-studies.ts';
 import { initialAdapter, linearTask, toyEncoder } from '../support/linear-rows.ts';
 import { LinearFederation, shape, startMs, stepDeadlineMs, type LinearHospital } from './linear-federation.ts';
 import { planHash } from './toy-federation.ts';
@@ -43,27 +42,31 @@ describe.each([
     expect(tuned).toMatchObject({ decision: { rows: 100 }, baseline });
   });
 
-  it.each(firstInCore(1, [1, 3]))(
+  async function expectSameAfterFaults(rounds: number): Promise<void> {
+    const expected = await new LinearFederation({ isSecure, rounds }).finish();
+    const turn = fc.record({
+      what: fc.constantFrom('one', 'some', 'kill', 'restart'),
+      who: fc.nat(3),
+      sums: fc.nat(14),
+    });
+    const property = fc.asyncProperty(fc.array(turn, { minLength: 8, maxLength: 16 }), async (turns) => {
+      const federation = new LinearFederation({ isSecure, rounds });
+      for (const { what, who, sums } of turns) {
+        if (what === 'kill') federation.join(federation.hospital(who));
+        else if (what === 'restart') federation.restartServer();
+        else if (what === 'one') await federation.answer([federation.hospital(who)]);
+        else for (let sum = 0; sum < sums; sum++) await federation.answer();
+      }
+      expect(await federation.finish()).toBe(expected);
+    });
+    await fc.assert(property, { seed: 1, numRuns: 3 });
+  }
+
+  it.each([1])('of %i rounds gives a bit-identical result after kills, restarts and delays', expectSameAfterFaults);
+  it.each([3])(
     'of %i rounds gives a bit-identical result after kills, restarts and delays',
-    async (rounds) => {
-      const expected = await new LinearFederation({ isSecure, rounds }).finish();
-      const turn = fc.record({
-        what: fc.constantFrom('one', 'some', 'kill', 'restart'),
-        who: fc.nat(3),
-        sums: fc.nat(14),
-      });
-      const property = fc.asyncProperty(fc.array(turn, { minLength: 8, maxLength: 16 }), async (turns) => {
-        const federation = new LinearFederation({ isSecure, rounds });
-        for (const { what, who, sums } of turns) {
-          if (what === 'kill') federation.join(federation.hospital(who));
-          else if (what === 'restart') federation.restartServer();
-          else if (what === 'one') await federation.answer([federation.hospital(who)]);
-          else for (let sum = 0; sum < sums; sum++) await federation.answer();
-        }
-        expect(await federation.finish()).toBe(expected);
-      });
-      await fc.assert(property, { seed: 1, numRuns: 3 });
-    },
+    { tags: ['release'] },
+    expectSameAfterFaults,
   );
 
   it('waits for a hospital that drops out of the linear stage and comes back', async () => {

@@ -8,7 +8,6 @@ import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
 import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
 import { cutIntoWindows } from '../../src-enclave/ml/training/batching/cut-windows.ts';
-import { firstInCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { goldenJson } from '../support/golden.ts';
 import { openSite } from '../support/provenance-site.ts';
@@ -64,14 +63,14 @@ it('ends every window with the question, also if the text is truncated', async (
   expect(windows.join('')).toBe(long);
 });
 
-const commands = firstInCore(2, [
+const commands = [
   'train',
   'train --epsilon 8',
   'train --shielded --adapter prefix --epochs 1 --learning-rate 0.01',
   'simulate --hospitals 2 --rounds 1 --no-local --method split --spf 0.5',
-]);
+];
 
-it.each(commands)('%s saves a model that scores the same when it is loaded', async (command) => {
+async function expectSameWhenLoaded(command: string): Promise<void> {
   const { run, json } = await place();
   const { last } = await run(`${command} ${asked} --no-words --out run`);
   const adapter = command.includes('prefix') ? 'prefix' : command.includes('spf') ? 'lora' : 'head';
@@ -81,7 +80,14 @@ it.each(commands)('%s saves a model that scores the same when it is loaded', asy
   for (const name of ['maxTokens', 'window']) expect(sidecar).not.toHaveProperty(name);
   const loaded = await run(`evaluate --adapter run ${data}${command.includes('shielded') ? ' --weights int8' : ''}`);
   expect(lossIn(loaded.last)).toBeCloseTo(lossIn(last), 2);
-});
+}
+
+it.each(commands.slice(0, 2))('%s saves a model that scores the same when it is loaded', expectSameWhenLoaded);
+it.each(commands.slice(2))(
+  '%s saves a model that scores the same when it is loaded',
+  { tags: ['release'] },
+  expectSameWhenLoaded,
+);
 
 function lossIn(result: unknown): number {
   const event = runEventSchema.parse(result);
@@ -106,7 +112,7 @@ it('exports a model whose tokenizer asks the question, and passes it on to later
   expect(lossIn(exported.last)).toBeCloseTo(lossIn(own.last), 4);
 });
 
-it.each(firstInCore(1, ['--epsilon 8', '']))('trains in a study with secure aggregation %s', async (privacy) => {
+async function expectSecureStudy(privacy: string): Promise<void> {
   const { at } = await place();
   const own = wordsOf(`--data ${at('notes.csv')} ${columns}`);
   const terms = `--task classification --labels north,south --model ${at('decoder')} --question ${question} --licence MIT`;
@@ -120,7 +126,10 @@ it.each(firstInCore(1, ['--epsilon 8', '']))('trains in a study with secure aggr
   const { dpSgd } = readStudyFiles(resolve(folder, 'study')).terms.recipe;
   expect(Math.hypot(...(dpSgd?.sharedDirection ?? []))).toBeCloseTo(privacy === '' ? 0 : 1, 2);
   expect(readSidecar(resolve(folder, saved.at(-1) ?? ''))).toMatchObject({ question, adapter: 'head' });
-});
+}
+
+it.each(['--epsilon 8'])('trains in a study with secure aggregation %s', expectSecureStudy);
+it.each([''])('trains in a study with secure aggregation %s', { tags: ['release'] }, expectSecureStudy);
 
 it('refuses an encoder, a generative task, and a question that leaves no room', async () => {
   const { refusal } = await place();

@@ -6,7 +6,6 @@ import { expect, it } from 'vitest';
 import { mainMetrics } from '../../src-enclave/common/schemas/results/run-finding.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';
-import { isCore } from '../support/core-studies.ts';
 import { longLetters, writeLongLetters } from '../support/long-letters.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -35,7 +34,7 @@ it('has the linear stage in train, and its saved and exported models keep the wo
   expect(existsSync(join(folder, 'merged/word_head.safetensors'))).toBe(true);
 });
 
-it.skipIf(isCore)('has the linear stage in a study with secure aggregation', async () => {
+it('has the linear stage in a study with secure aggregation', { tags: ['release'] }, async () => {
   const { folder, data } = await place();
   await cliHere(['model', 'add', join(folder, 'tiny')], folder, join(folder, 'store'));
   const own = data.toSpliced(data.indexOf('--task'), 2);

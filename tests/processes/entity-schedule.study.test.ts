@@ -6,18 +6,12 @@ import { expect, it } from 'vitest';
 import { rowsUsed } from '../../src-enclave/common/schemas/study/rows-used.ts';
 import { readSidecar } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
 import { wordsOf } from '../support/command-words.ts';
-import { firstInCore } from '../support/core-studies.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
 
-const modes = firstInCore(1, [
-  ['--cut 1', 32, 'server-step', 640],
-  ['--together steps', 16, 'step', 162],
-] as const);
-
-it.each(modes)('with %s, trains for %i epochs on 80 rows of entity lists', async (mode, epochs, kind, steps) => {
+async function expectSchedule(mode: string, epochs: number, kind: string, steps: number): Promise<void> {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   const spans = [0, 6].map((start) => ({ start, end: start + 5, label: 'Sign' }));
@@ -34,4 +28,14 @@ it.each(modes)('with %s, trains for %i epochs on 80 rows of entity lists', async
   expect([last?.kind, (last?.before ?? 0) + (last?.steps ?? 0)]).toEqual([kind, steps]);
   expect(rowsUsed(readStudyFiles(join(folder, 'study')).terms, ofAsh, false).passes).toBeCloseTo(epochs, 0);
   expect(readSidecar(join(folder, saved.at(-1) ?? ''))).toMatchObject({ schema: 4, tagger: 'window' });
-});
+}
+
+it.each([['--cut 1', 32, 'server-step', 640]])(
+  'with %s, trains for %i epochs on 80 rows of entity lists',
+  expectSchedule,
+);
+it.each([['--together steps', 16, 'step', 162]])(
+  'with %s, trains for %i epochs on 80 rows of entity lists',
+  { tags: ['release'] },
+  expectSchedule,
+);

@@ -13,7 +13,6 @@ import { plainPrediction } from '../../src-enclave/programs/cli/train/answer-com
 import { predictTexts } from '../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../src-enclave/workflows/runs/predict/predictor.ts';
 import { cliHere } from '../support/cli-here.ts';
-import { isCore } from '../support/core-studies.ts';
 import { asJsonLines, filledLetters, surgeryDictionary } from '../support/filled-forms.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import {
@@ -165,8 +164,9 @@ it('imports forms only with their dates kept, and stores no text value that reda
   }
 });
 
-it.skipIf(isCore)(
+it(
   'gives a simulation and a study the same extractor as centralised training, pools its results by field, and validates it',
+  { tags: ['release'] },
   async () => {
     const { folder, write, here, read } = setUp();
     const trained = testOf(await here(`train ${data} --schema dictionary.csv --out trained`));

@@ -19,7 +19,6 @@ import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 import { folderDigests, recordedEvents } from '../support/cli-runs.ts';
 import { writeEveryTask } from '../support/combinations.ts';
 import { wordsOf } from '../support/command-words.ts';
-import { isCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { removeFolder } from '../support/temporary-folder.ts';
 
@@ -109,19 +108,23 @@ it('leaves the deltas only in its adapter, which the app then opens', async () =
   expect(parameters).toEqual(flatParameters(definition.layout, saved.parameters));
 });
 
-it.skipIf(isCore)('opens an interrupted run with the server’s deltas, and resumes it to the same result', async () => {
-  const run = join(folder, 'stopped');
-  await onProcesses({ out: run }, (round) => round === 1);
-  const { shared, serverEvaluation } = await journalOf('stopped');
-  expect(referencesIn(expectDefined(shared, 'adapter').adapter).size).toBeGreaterThan(0);
-  expect(serverEvaluation).toEqual({ metrics: evaluationsOf('whole')[1]?.['metrics'], confusion: null });
-  const { round, parameters } = await storedParameters('stopped');
-  expect(round).toBe(1);
-  expect(parameters.at(-1)).not.toBe(0);
-  await onProcesses({ resume: run });
-  expect(deltasOf('stopped')).toBe(deltasOf('whole'));
-  expect(evaluationsOf('stopped').at(-1)).toEqual(evaluationsOf('whole').at(-1));
-});
+it(
+  'opens an interrupted run with the server’s deltas, and resumes it to the same result',
+  { tags: ['release'] },
+  async () => {
+    const run = join(folder, 'stopped');
+    await onProcesses({ out: run }, (round) => round === 1);
+    const { shared, serverEvaluation } = await journalOf('stopped');
+    expect(referencesIn(expectDefined(shared, 'adapter').adapter).size).toBeGreaterThan(0);
+    expect(serverEvaluation).toEqual({ metrics: evaluationsOf('whole')[1]?.['metrics'], confusion: null });
+    const { round, parameters } = await storedParameters('stopped');
+    expect(round).toBe(1);
+    expect(parameters.at(-1)).not.toBe(0);
+    await onProcesses({ resume: run });
+    expect(deltasOf('stopped')).toBe(deltasOf('whole'));
+    expect(evaluationsOf('stopped').at(-1)).toEqual(evaluationsOf('whole').at(-1));
+  },
+);
 
 it('is refused at once if the disk cannot hold the server’s checkpoints', async () => {
   const definition = {

@@ -10,7 +10,6 @@ import { describeTerms } from '../../src-enclave/programs/cli/study/describe-ter
 import { runHere } from '../support/cli-here.ts';
 import { writeEveryTask } from '../support/combinations.ts';
 import { wordsOf } from '../support/command-words.ts';
-import { firstInCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { removeFolder, temporaryFolder } from '../support/temporary-folder.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
@@ -74,7 +73,7 @@ async function simulate(flags: string, interruptAt?: Parameters<typeof runHere>[
 const trainingLosses = (events: readonly RunEvent[]) =>
   events.flatMap((event) => (event.kind === 'round' ? event.loss : []));
 
-it.each(firstInCore(2, ['--method split', ...modes]))('a simulation with %s keeps its best round', async (mode) => {
+async function expectBestRoundKept(mode: string): Promise<void> {
   const flags = `${generation} --answer answer --no-local ${mode} --split`;
   const chosen = await simulate(`${flags} split.json`);
   const last = await simulate(`${flags} unvalidated.json`);
@@ -88,7 +87,10 @@ it.each(firstInCore(2, ['--method split', ...modes]))('a simulation with %s keep
   const resumed = await simulate(`${flags} split.json`, (event) => event.kind === 'round' && event.round === 2);
   expect(trainingLosses(resumed.events).at(-1)).toBe(trainingLosses(chosen.events).at(-1));
   expect(resumed.result?.federated).toEqual(chosen.result?.federated);
-});
+}
+
+it.each(['--method split', ...modes.slice(0, 1)])('a simulation with %s keeps its best round', expectBestRoundKept);
+it.each(modes.slice(1))('a simulation with %s keeps its best round', { tags: ['release'] }, expectBestRoundKept);
 
 it('gives the baselines of a simulation their best epoch', async () => {
   const flags = `${generation} --answer answer --mode rounds --compare --split`;
@@ -112,7 +114,7 @@ const studies = [
   [`${entities} --mode steps --frozen-layers 1`, '--label spans', 3] as const,
 ];
 
-it.each(firstInCore(2, studies))('a study with %s tells everybody the kept round', async (flags, column, keptRound) => {
+async function expectKeptRoundTold(flags: string, column: string, keptRound: number): Promise<void> {
   const own = temporaryFolder();
   await writeInputs(own);
   const joining = wordsOf(`${data} ${column} --split split.json`);
@@ -135,4 +137,7 @@ it.each(firstInCore(2, studies))('a study with %s tells everybody the kept round
     .replaceAll(/\s+/g, ' ');
   expect(terms).toContain('unless an earlier one is clearly better');
   expect(terms.includes('the model’s total loss on it')).toBe(!flags.includes('--cut'));
-});
+}
+
+it.each(studies.slice(0, 2))('a study with %s tells everybody the kept round', expectKeptRoundTold);
+it.each(studies.slice(2))('a study with %s tells everybody the kept round', { tags: ['release'] }, expectKeptRoundTold);

@@ -22,7 +22,6 @@ import {
 } from '../support/combinations.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
 import { wordsOf } from '../support/command-words.ts';
-import { firstInCore } from '../support/core-studies.ts';
 
 cacheAssertions();
 
@@ -58,8 +57,7 @@ const run = async (line: string, out: string, interruptAt?: Parameters<typeof ru
 const lossOf = (end: CliEnd): number => (resultOf(end).federated ?? resultOf(end).test)?.loss ?? Number.NaN;
 const stepLosses = ({ events }: CliEnd) => events.flatMap((event) => (event.kind === 'step' ? [event.loss] : []));
 
-// The first lines cover the most pairs, and every mode, adapter and protection.
-it.each(firstInCore(13, lines))('%s', async (line) => {
+async function expectToTrain(line: string): Promise<void> {
   const out = `run-${lines.indexOf(line)}`;
   const end = await run(line, out);
   expect(lossOf(end)).toBeGreaterThanOrEqual(0);
@@ -75,7 +73,11 @@ it.each(firstInCore(13, lines))('%s', async (line) => {
   };
   for (const [flag, value] of Object.entries(used)) expect(Boolean(value), flag).toBe(line.includes(flag));
   expect(isSecure(federation?.aggregation ?? 'fedavg')).toBe(isSecureLine(line));
-});
+}
+
+// The first lines cover the most pairs, and every mode, adapter and protection.
+it.each(lines.slice(0, 13))('%s', expectToTrain);
+it.each(lines.slice(13))('%s', { tags: ['release'] }, expectToTrain);
 
 it('shields synchronous training with frozen layers exactly, and resumes it', async () => {
   const line = `simulate --together steps ${tasks[0]} --frozen-layers 1 --secure-aggregation --batch 12 --no-words`;

@@ -5,7 +5,6 @@ import { expect, it, onTestFinished } from 'vitest';
 import { loadAdapter } from '../../api/index.js';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
-import { firstInCore, isCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { patientTables } from '../support/patient-notes.ts';
 import { openSite } from '../support/provenance-site.ts';
@@ -29,13 +28,9 @@ async function place() {
 
 const weightsIn = (folder: string): string => readFileSync(`${folder}/adapter_model.safetensors`, 'base64');
 
-const commands = firstInCore(1, [
-  'train --epochs 1',
-  'simulate --hospitals 2 --rounds 1 --no-local',
-  'simulate --hospitals 2 --rounds 1 --no-local --method split',
-]);
+const simulation = 'simulate --hospitals 2 --rounds 1 --no-local';
 
-it.each(commands)('%s learns the same adapter with --patient-level as from a file of joined notes', async (command) => {
+async function expectSameAsJoined(command: string): Promise<void> {
   const { run, at, read } = await place();
   await run(`${command} ${training} --data notes.csv --patient-level --out patients`);
   await run(`${command} ${training} --data joined.csv --out joined`);
@@ -43,7 +38,17 @@ it.each(commands)('%s learns the same adapter with --patient-level as from a fil
   // Released loaders refuse schema 3, and would otherwise predict each note by itself.
   expect(JSON.parse(read('patients/adapter/cloister.json'))).toMatchObject({ schema: 3, patientLevel: true });
   expect(read('joined/adapter/cloister.json')).not.toContain('patientLevel');
-});
+}
+
+it.each(['train --epochs 1'])(
+  '%s learns the same adapter with --patient-level as from a file of joined notes',
+  expectSameAsJoined,
+);
+it.each([simulation, `${simulation} --method split`])(
+  '%s learns the same adapter with --patient-level as from a file of joined notes',
+  { tags: ['release'] },
+  expectSameAsJoined,
+);
 
 it('evaluates and predicts by patient, with the note of the passage', async () => {
   const { run, refusal, at, read, study, ...site } = await place();
@@ -98,7 +103,7 @@ it('joins the notes of a registered dataset, with differential privacy and witho
   expect((await run(`evaluate --adapter run ${dataset} --part all`)).last).toMatchObject({ test: { examples: 39 } });
 });
 
-it.skipIf(isCore)('gives the results of the joined file in a study with secure aggregation', async () => {
+it('gives the results of the joined file in a study with secure aggregation', { tags: ['release'] }, async () => {
   const { at, model } = await place();
   const pooled = async (file: string, ...flags: string[]) => {
     const own = wordsOf(`--data ${at(file)} ${columns}`);

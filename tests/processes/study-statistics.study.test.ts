@@ -13,7 +13,6 @@ import { generatedTexts } from '../../src-enclave/reports/paper/generated-texts.
 import { wordingIn } from '../../src-enclave/reports/paper/wording.ts';
 import { thresholdOf } from '../../src-enclave/workflows/runs/evaluation/move-threshold.ts';
 import { cliHere } from '../support/cli-here.ts';
-import { firstInCore } from '../support/core-studies.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
@@ -48,57 +47,59 @@ async function predicted(folder: string, adapter: string, flags = '') {
     .parse(parse(readFileSync(join(folder, 'out.csv')), { columns: true, bom: true }));
 }
 
-const modes = firstInCore(1, [
-  ['--cut 1 --rounds 2 --epochs 1', /split learning/],
+async function expectStatistics(mode: string, method: RegExp): Promise<void> {
+  const folder = temporaryFolder();
+  await writeTinyModel(join(folder, 'tiny'));
+  const hospitals = {
+    ash: writeHospital(folder, 'ash', 1),
+    birch: writeHospital(folder, 'birch', 2),
+    cedar: writeHospital(folder, 'cedar', 6),
+  };
+  const study = wordsOf(`${terms} --labels no,yes --compare-alone ${mode}`.replace('./tiny', join(folder, 'tiny')));
+  const { view, events, saved } = await runStudyHere({ folder, study, hospitals });
+  const { model, alone } = expectDefined(view.counts?.[0]?.pooled, 'results');
+  expect(model).toMatchObject({ examples: 120, patients: 60, leftOut: { min: 30, max: 30 }, finding: { cases: 36 } });
+  expect(alone?.withinHospitals?.lead?.difference).toBeCloseTo(
+    (model.withinHospitals?.auroc ?? 0) - (alone?.withinHospitals?.auroc ?? 0),
+    9,
+  );
+  expect(events.get('ash')?.find(({ kind }) => kind === 'compared')).toMatchObject({
+    together: { examples: 40 },
+    alone: { examples: 40 },
+  });
+
+  const stored = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'study/study.json'), 'utf8')));
+  const texts = generatedTexts(factsOfOffice({ terms: stored, view, threshold: null }), wordingIn('en'));
+  for (const said of [
+    method,
+    /Training used 1[5-8]\d documents/,
+    'Each hospital left out',
+    'Platt scaling',
+    'sensitivity of 95%',
+  ])
+    expect(texts.model).toMatch(said);
+  expect(texts.analysis).toMatch(/patient was the sampling unit.*AUROC within hospitals/);
+
+  const adapter = expectDefined(saved.at(-1), 'model');
+  const { finding, rows } = thresholdOf(join(folder, adapter));
+  expect(finding.threshold).toBeLessThanOrEqual(pointAtSensitivity(finding.points, finding.cases, 95)?.threshold ?? 0);
+  const [plain, rare] = [await predicted(folder, adapter), await predicted(folder, adapter, ' --prevalence 10')];
+  const [before = 0, after = 0] = [plain, rare].map(([first]) => 1 / (1 / (first?.['p(yes)'] ?? 0) - 1));
+  expect(rare.map(({ label }) => label)).toEqual(plain.map(({ label }) => label));
+  expect(after / before).toBeCloseTo((rows - finding.cases) / finding.cases / 9, 1);
+}
+
+it.each([['--cut 1 --rounds 2 --epochs 1', /split learning/]])(
+  '%s reports on independent rows, by hospital and patient, at the target sensitivity',
+  expectStatistics,
+);
+it.each([
   ['--adapter head --together steps --secure-aggregation', /L-BFGS(?!.*FedSGD)/],
   ['--rounds 2 --epochs 1', /FedAvg/],
-] as const);
-
-it.each(modes)(
+])(
   '%s reports on independent rows, by hospital and patient, at the target sensitivity',
-  async (mode, method) => {
-    const folder = temporaryFolder();
-    await writeTinyModel(join(folder, 'tiny'));
-    const hospitals = {
-      ash: writeHospital(folder, 'ash', 1),
-      birch: writeHospital(folder, 'birch', 2),
-      cedar: writeHospital(folder, 'cedar', 6),
-    };
-    const study = wordsOf(`${terms} --labels no,yes --compare-alone ${mode}`.replace('./tiny', join(folder, 'tiny')));
-    const { view, events, saved } = await runStudyHere({ folder, study, hospitals });
-    const { model, alone } = expectDefined(view.counts?.[0]?.pooled, 'results');
-    expect(model).toMatchObject({ examples: 120, patients: 60, leftOut: { min: 30, max: 30 }, finding: { cases: 36 } });
-    expect(alone?.withinHospitals?.lead?.difference).toBeCloseTo(
-      (model.withinHospitals?.auroc ?? 0) - (alone?.withinHospitals?.auroc ?? 0),
-      9,
-    );
-    expect(events.get('ash')?.find(({ kind }) => kind === 'compared')).toMatchObject({
-      together: { examples: 40 },
-      alone: { examples: 40 },
-    });
-
-    const stored = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'study/study.json'), 'utf8')));
-    const texts = generatedTexts(factsOfOffice({ terms: stored, view, threshold: null }), wordingIn('en'));
-    for (const said of [
-      method,
-      /Training used 1[5-8]\d documents/,
-      'Each hospital left out',
-      'Platt scaling',
-      'sensitivity of 95%',
-    ])
-      expect(texts.model).toMatch(said);
-    expect(texts.analysis).toMatch(/patient was the sampling unit.*AUROC within hospitals/);
-
-    const adapter = expectDefined(saved.at(-1), 'model');
-    const { finding, rows } = thresholdOf(join(folder, adapter));
-    expect(finding.threshold).toBeLessThanOrEqual(
-      pointAtSensitivity(finding.points, finding.cases, 95)?.threshold ?? 0,
-    );
-    const [plain, rare] = [await predicted(folder, adapter), await predicted(folder, adapter, ' --prevalence 10')];
-    const [before = 0, after = 0] = [plain, rare].map(([first]) => 1 / (1 / (first?.['p(yes)'] ?? 0) - 1));
-    expect(rare.map(({ label }) => label)).toEqual(plain.map(({ label }) => label));
-    expect(after / before).toBeCloseTo((rows - finding.cases) / finding.cases / 9, 1);
-  },
+  { tags: ['release'] },
+  expectStatistics,
 );
 
 it.each([

@@ -7,7 +7,6 @@ import { z } from 'zod';
 import { readEvents } from '../../../src-enclave/reports/read-events.ts';
 import { cliHere } from '../../support/cli-here.ts';
 import { dataFlags, tasks, writeEveryTask } from '../../support/combinations.ts';
-import { firstInCore } from '../../support/core-studies.ts';
 import { freePort } from '../../support/free-port.ts';
 import { patients, Site } from '../../support/restored-site.ts';
 import { writePassphrase } from '../../support/steward.ts';
@@ -70,7 +69,7 @@ it('estimates first, resumes where it stopped, and runs only what is missing', a
   expect(readFileSync(join(folder, 'all', 'report.html'), 'utf8')).toMatch(/P-tuning v2, unshielded[^]*<svg/);
 });
 
-it.each(firstInCore(2, tasks))('gives the scores of its runs, or a reason, with %s', async (task) => {
+async function expectScoresOrReason(task: string): Promise<void> {
   const { folder, compare } = await workplace();
   const isLinear = task.includes('minilm-med');
   const flags = `${task} ${dataFlags(task)} ${isLinear ? '--hospitals 2' : quick} --methods local,prefix,split --out all`;
@@ -87,7 +86,14 @@ it.each(firstInCore(2, tasks))('gives the scores of its runs, or a reason, with 
     const paired = expect.objectContaining({ difference: expect.closeTo(score - Number(methods[1]?.score), 5) });
     expect(fromPlain).toEqual(method === 'plain' ? null : paired);
   }
-});
+}
+
+it.each(tasks.slice(0, 2))('gives the scores of its runs, or a reason, with %s', expectScoresOrReason);
+it.each(tasks.slice(2))(
+  'gives the scores of its runs, or a reason, with %s',
+  { tags: ['release'] },
+  expectScoresOrReason,
+);
 
 it('applies protections to the methods that can have them', async () => {
   const { compare } = await workplace();

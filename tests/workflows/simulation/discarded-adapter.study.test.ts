@@ -12,7 +12,6 @@ import { inFolder, runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
 import { collect } from '../../support/collect.ts';
 import { flagsOf } from '../../support/combinations.ts';
-import { firstInCore } from '../../support/core-studies.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { growingDataset, letters } from '../../support/growing-dataset.ts';
@@ -40,24 +39,31 @@ it.each([
   expect(closingTable(resultOf(await runHere(`${command} ${flags}`.split(' '), await workplace())))).toMatch(shown);
 });
 
-it.each(firstInCore(1, ['--method split', '--together steps', '--together rounds']))(
+async function expectSameScore(mode: string): Promise<void> {
+  const folder = await workplace();
+  const line = `${flags} ${mode} --hospitals 2 --rounds 2 --partition iid`;
+  const scored = async (out: string, parts: Parameters<typeof simulate>[2]) => {
+    const options = parseSimulateOptions({ ...flagsOf(line), local: false, out }, { cores: 1, storeRoot: folder });
+    const events = await inFolder(
+      folder,
+      async () => await collect(simulate(options, new AbortController().signal, parts)),
+    );
+    return events.find((event) => event.kind === 'result')?.federated;
+  };
+  const here = await scored('here', {});
+  expect(here?.fineTuning).toBe('discarded');
+  expect(here?.discardedAdapter?.auroc).toBeLessThan(Number(here?.auroc));
+  expect((await scored('served', createProtocolRounds()))?.discardedAdapter).toEqual(here?.discardedAdapter);
+}
+
+it.each(['--method split'])(
   'simulate %s gives the discarded adapter the same score with and without a server',
-  async (mode) => {
-    const folder = await workplace();
-    const line = `${flags} ${mode} --hospitals 2 --rounds 2 --partition iid`;
-    const scored = async (out: string, parts: Parameters<typeof simulate>[2]) => {
-      const options = parseSimulateOptions({ ...flagsOf(line), local: false, out }, { cores: 1, storeRoot: folder });
-      const events = await inFolder(
-        folder,
-        async () => await collect(simulate(options, new AbortController().signal, parts)),
-      );
-      return events.find((event) => event.kind === 'result')?.federated;
-    };
-    const here = await scored('here', {});
-    expect(here?.fineTuning).toBe('discarded');
-    expect(here?.discardedAdapter?.auroc).toBeLessThan(Number(here?.auroc));
-    expect((await scored('served', createProtocolRounds()))?.discardedAdapter).toEqual(here?.discardedAdapter);
-  },
+  expectSameScore,
+);
+it.each(['--together steps', '--together rounds'])(
+  'simulate %s gives the discarded adapter the same score with and without a server',
+  { tags: ['release'] },
+  expectSameScore,
 );
 
 it.each(['--together steps', '--method split'])(
