@@ -1,22 +1,12 @@
 // Lists the files in a tar archive (POSIX, "ustar Interchange Format"), which may be a whole disk. Its maker is not trusted, so it may hold
 // only folders and regular files with paths inside it.
 
-import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 import { Failure } from './failure.ts';
+import { readAt } from './read-at.ts';
 import { roundUp } from './round-up.ts';
 
 const blockBytes = 512;
-
-/** Reads bytes at a position. The result is shorter if the disk ends first. */
-export function readAt(path: string, position: number, length: number): Buffer {
-  const [file, bytes] = [openSync(path, 'r'), Buffer.alloc(length)];
-  try {
-    return bytes.subarray(0, readSync(file, bytes, 0, length, position));
-  } finally {
-    closeSync(file);
-  }
-}
 
 const checksumOf = (header: Buffer): number =>
   header.reduce((sum, byte, at) => sum + (at >= 148 && at < 156 ? 32 : byte), 0);

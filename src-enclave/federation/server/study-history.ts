@@ -111,7 +111,7 @@ export class StudyHistory {
 
   /**
    * Returns the saved state of study-counts.ts, key-relay.ts or query-budget.ts, or null if there is none. A table is created only for the
-   * studies that need it, so that earlier releases can still open the state of all other studies.
+   * studies that need it.
    */
   kept(table: KeptTable): string | null {
     this.#database.exec(

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { asFailure, translatable } from '../../common/base/failure.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
-import { readAt } from '../../common/base/tar-archive.ts';
+import { readAt } from '../../common/base/read-at.ts';
 import { writeAll } from '../../common/base/write-all.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import { bookSchema, journalledMarks, ownerSchema, usualSizes, type OpenPad } from './pad-book.ts';

@@ -98,7 +98,7 @@ export function describeNameProblem({ code, what, other }: NameProblem): string 
   }[code];
 }
 
-/** Returns the `names` part of the terms. It is absent if all names are plain identifiers, so that earlier releases can read the terms. */
+/** Returns the `names` part of the terms. It is absent if all names are plain identifiers. */
 export function namesInTerms(names: readonly string[]): { readonly names?: Record<string, string> } {
   const real = names.filter((name) => !isIdentifier(name)).map((name) => [identifierOf(name), name] as const);
   return real.length === 0 ? {} : { names: Object.fromEntries(real) };

@@ -101,7 +101,7 @@ export async function agreementOfFlags(
   const { task, labels, extractor } = terms.recipe;
   const isComparing = given['alone'] === true;
   const changed = await changeable(joined, given);
-  // Earlier releases accepted --shielded with a registered dataset here, so it is ignored instead of refused.
+  // The linear extractor has no products to outsource, so a hospital that always shields can still join its study.
   const skipsShielding = given['shielded'] === true && linearForm(terms.recipe) !== undefined;
   if (skipsShielding) {
     const message = `--shielded is ignored. ${reasonText('linearReadsWords')}`;

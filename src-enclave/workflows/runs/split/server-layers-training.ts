@@ -22,7 +22,6 @@ import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { memoryShortage, splitHolding } from '../plan/memory-need.ts';
 import { formatBytes } from '../../../reports/format.ts';
-import { scheduleOfSplit } from '../../../common/schemas/results/run-events.ts';
 import { hasFallenBack } from '../../../ml/engine/fallback-executor.ts';
 import { cpuRunExecutor } from '../../../ml/engine/processor-executor.ts';
 import type { ServerLog } from '../../../federation/server/server-log.ts';
@@ -147,10 +146,7 @@ export async function openServerLayers(
             return saved.write(written);
           },
         },
-        // Under terms without a schedule, hospitals may run an earlier release, which rejects the additional fields.
-        ({ before, ahead, roundPasses, ...step }) => [
-          { ...step, ...(scheduleOfSplit(split) && { before, ahead, roundPasses }), ...untold },
-        ],
+        (step) => [{ ...step, ...untold }],
         { signal },
       );
       afterRound = written;

@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { writeDisk, writeStateDisk } from '../../../../build/server/disk-formats.ts';
 import { findStateDisk, findStudyDisk } from '../../../../src-enclave/programs/server/image/guest/disks.ts';
 import { claimDisk } from '../../../../src-enclave/programs/server/image/guest/state-header.ts';
-import { readAt } from '../../../../src-enclave/common/base/tar-archive.ts';
+import { readAt } from '../../../../src-enclave/common/base/read-at.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { hasGnuTar } from '../../../support/capabilities.ts';
 

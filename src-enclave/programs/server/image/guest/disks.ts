@@ -8,7 +8,8 @@ import { Failure, hasCode } from '../../../../common/base/failure.ts';
 import { sealedPadSuffix } from '../../../../security/channel/sealed-pad.ts';
 import { machineFileName } from './machine-file.ts';
 import { hasHeader, isBlank } from './state-header.ts';
-import { listArchive, readAt } from '../../../../common/base/tar-archive.ts';
+import { readAt } from '../../../../common/base/read-at.ts';
+import { listArchive } from '../../../../common/base/tar-archive.ts';
 
 export const sectorBytes = 512;
 /** Drivers detect their disks in the background, and a RAID controller can take most of a minute. */

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { Failure } from '../../../../common/base/failure.ts';
-import { readAt } from '../../../../common/base/tar-archive.ts';
+import { readAt } from '../../../../common/base/read-at.ts';
 
 export const headerSectors = 8;
 const mark = Buffer.from('cloister state 1');

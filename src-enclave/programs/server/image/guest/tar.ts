@@ -3,7 +3,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Failure } from '../../../../common/base/failure.ts';
-import { listArchive, readAt } from '../../../../common/base/tar-archive.ts';
+import { readAt } from '../../../../common/base/read-at.ts';
+import { listArchive } from '../../../../common/base/tar-archive.ts';
 import { padFile } from '../../../../security/channel/pad-book.ts';
 import { sealedPadSuffix } from '../../../../security/channel/sealed-pad.ts';
 
