@@ -6,10 +6,54 @@ import { BrowserWindow, nativeTheme, screen, session } from 'electron';
 import { serveRenderer } from './app-protocol.ts';
 import { guardSession } from './session-guard.ts';
 import { appOrigin, startUrl } from './security.ts';
-import { stoppedPage } from './stopped-page.ts';
-import { readWindowPlaces, writeWindowPlaces } from './window-places-file.ts';
-import { displaysKey, minimumSize, placeWindow, rememberPlace } from './window-state.ts';
+import {
+  displaysKey,
+  minimumSize,
+  placeWindow,
+  rememberPlace,
+  windowPlacesSchema,
+  type WindowPlaces,
+} from './window-state.ts';
 import type { Messages } from './messages.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+
+/** Stores the window's position in a small file in the app's folder. Errors are ignored, because losing the position is harmless. */
+function readWindowPlaces(path: string): WindowPlaces {
+  try {
+    return windowPlacesSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
+  } catch {
+    return { places: {} };
+  }
+}
+
+/** Writes synchronously, because it is called while the window is closing. */
+function writeWindowPlaces(path: string, places: WindowPlaces): void {
+  try {
+    writeFileSync(path, JSON.stringify(places), { mode: 0o600 });
+  } catch {
+    // The position is lost, which only affects where the next window opens.
+  }
+}
+
+const escapeHtml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+
+/** The error page shown after the renderer has crashed twice. It has no scripts or styles, so that it cannot crash as well. */
+function stoppedPage({ title, text, again }: Messages['windowStopped']): string {
+  return `<!doctype html>
+<html lang="en">
+<head><meta charset="utf-8"><meta name="color-scheme" content="light dark"><title>Cloister</title></head>
+<body>
+<main>
+<h1>${escapeHtml(title)}</h1>
+<p>${escapeHtml(text)}</p>
+<p><a href="${startUrl}">${escapeHtml(again)}</a></p>
+<p>CL-APP-001</p>
+</main>
+</body>
+</html>
+`;
+}
 
 const stoppedUrl = `${appOrigin}/stopped.html`;
 const crashWindowMs = 60_000;

@@ -1,7 +1,7 @@
 // The navigation sidebar: the sections in workflow order, then the oversight sections, and a footer with a status and the settings button.
 // When collapsed to a rail it shows only icons, and the labels become accessible names and tooltips.
 
-import type { ReactElement } from 'react';
+import { type ReactElement, useSyncExternalStore } from 'react';
 import { Link as AriaLink } from 'react-aria-components/Link';
 import { useTexts } from '../i18n/use-texts.ts';
 import { classNames } from './class-names.ts';
@@ -9,9 +9,21 @@ import { Icon, type IconName } from './icon.tsx';
 import { IconButton } from './icon-button.tsx';
 import { present } from './present.ts';
 import { Tooltip } from './tooltip.tsx';
-import { useMedia } from './use-media.ts';
 import { VerdictShape, type VerdictKind } from './verdict-shape.tsx';
 import '../styles/frame.css';
+
+/** A hook that tracks a media query, for behaviour that CSS alone cannot provide, such as enabling a tooltip. */
+function useMedia(query: string): boolean {
+  return useSyncExternalStore(
+    (listener) => {
+      const list = window.matchMedia(query);
+      list.addEventListener('change', listener);
+      return () => list.removeEventListener('change', listener);
+    },
+    () => window.matchMedia(query).matches,
+    () => false,
+  );
+}
 
 type SidebarItem = {
   readonly id: string;

@@ -1,11 +1,42 @@
 // Creates the CPU executor for an arithmetic: our WebAssembly kernels for int16, otherwise ONNX Runtime.
 
 import type { Arithmetic, PreciseArithmetic } from '../../common/schemas/results/run-events.ts';
-import type { Executor, WeightSource } from './executor.ts';
+import type { Executor, WeightSource, CompiledProgram, Program } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
-import { MixedExecutor } from './mixed-executor.ts';
 import { OnnxExecutor, type OnnxExecutorOptions } from './onnx/onnx-executor.ts';
 import { WasmExecutor, type WasmExecutorOptions } from './wasm/wasm-executor.ts';
+import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+
+/**
+ * Computes gradients on one executor and everything else on another. A model can then be trained in int8, but calibrated and tested in the
+ * arithmetic in which it will be used. The executor for gradients is opened on first use, because many runs never need it.
+ */
+class MixedExecutor implements Executor {
+  readonly #inference: Executor;
+  #openTraining: (() => Executor) | null;
+  #training: Executor | undefined;
+
+  constructor(inference: Executor, openTraining: () => Executor) {
+    this.#inference = inference;
+    this.#openTraining = openTraining;
+  }
+
+  get name(): string {
+    return [...new Set([(this.#training ?? this.#inference).name, this.#inference.name])].join(' and ');
+  }
+
+  async compile(program: Program): Promise<CompiledProgram> {
+    if (program.gradients.length === 0) return await this.#inference.compile(program);
+    if (this.#openTraining === null) throw sharedFailure('engine-failed', 'engineDisposed');
+    this.#training ??= this.#openTraining();
+    return await this.#training.compile(program);
+  }
+
+  async dispose(): Promise<void> {
+    this.#openTraining = null;
+    await Promise.all([this.#training?.dispose(), this.#inference.dispose()]);
+  }
+}
 
 /** @param options The int16 executor uses only `threads` and `stepBytes`. */
 export function cpuExecutor(

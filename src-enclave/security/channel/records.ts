@@ -5,7 +5,24 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { ChannelError, expectPeer } from './errors.ts';
 import { otherRole, recordKey, type Role } from './key-schedule.ts';
-import { paddedLength } from './padding.ts';
+
+const mebibyte = 1 << 20;
+const block = 1 << 16;
+const minPaddedBytes = 64;
+
+/**
+ * Rounds a record's length up to at least 64 bytes, to limit what it reveals. Up to one mebibyte this is Padmé, which adds at most 12%
+ * (Nikitin et al., "Reducing Metadata Leakage from Encrypted Files and Communication with PURBs", 2019, section 4). Above that, lengths are
+ * multiples of 64 KiB.
+ */
+export function paddedLength(length: number): number {
+  if (length > mebibyte) return Math.ceil(length / block) * block;
+  const least = Math.max(minPaddedBytes, length);
+  const exponent = Math.floor(Math.log2(least));
+  const kept = Math.floor(Math.log2(exponent)) + 1;
+  const step = 2 ** Math.max(0, exponent - kept);
+  return Math.ceil(least / step) * step;
+}
 
 /** The header holds the direction (1 byte), epoch (4) and sequence number (8). */
 const headerBytes = 13;

@@ -12,9 +12,33 @@ import { journalEvery, type RunContext } from '../runs/run-context.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import { journalPace } from '../../ml/training/resumable-training.ts';
 import { endRound } from './end-round.ts';
-import { federationWarning } from './federation-warning.ts';
 import { runCoordinator } from './run-coordinator.ts';
 import type { FollowRound } from './simulation-parts.ts';
+import type { CoordinatorEvent } from '../../federation/coordinators/coordinator-step.ts';
+import { describeOutlier } from '../../federation/coordinators/outliers.ts';
+import { beginsAgain, notLearning } from '../../ml/training/collapse-detection.ts';
+
+type ProblemEvent =
+  | Extract<FederationEvent<RunEvent>, { kind: 'warning' }>
+  | Extract<CoordinatorEvent, { kind: 'message-refused' | 'contribution-stands-out' | 'begun-again' }>;
+
+/** Converts a problem between the coordinator and the hospitals into a warning event of the run. */
+function federationWarning(event: ProblemEvent): Extract<RunEvent, { kind: 'warning' }> {
+  switch (event.kind) {
+    case 'warning':
+      return { kind: 'warning', code: event.code, message: `${event.hospital}: ${event.message}` };
+    case 'message-refused': {
+      const { code, participant, reason } = event;
+      return { kind: 'warning', code, message: `The server rejected a message from ${participant}: ${reason}` };
+    }
+    case 'contribution-stands-out': {
+      const note = { code: event.kind, args: { round: event.round, hospital: event.participant } };
+      return { kind: 'warning', code: event.kind, message: describeOutlier(event), note };
+    }
+    case 'begun-again':
+      return { kind: 'warning', code: event.kind, message: `${notLearning(event.steps)} ${beginsAgain}` };
+  }
+}
 
 type Contribution = Omit<Extract<RunEvent, { kind: 'contribution' }>, 'kind' | 'round'>;
 

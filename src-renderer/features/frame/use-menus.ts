@@ -10,7 +10,12 @@ import { actionOfKey, shortcutText } from '../../app/shortcuts.ts';
 import { appStore, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { isAvailable, performAction } from './perform-action.ts';
-import { focusNextRegion } from './regions.ts';
+
+/** Implements the "Next region" menu item by simulating a press of F6, which `AppFrame` handles. */
+function focusNextRegion(): void {
+  const from = document.activeElement ?? document.body;
+  from.dispatchEvent(new KeyboardEvent('keydown', { key: 'F6', code: 'F6', bubbles: true, cancelable: true }));
+}
 
 const isMenuAction = (text: string): text is MenuAction => menuActions.some((action) => action === text);
 const editRoles: readonly EditRole[] = ['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll'];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nearKeys } from '../../../src-enclave/data/registry/near-keys.ts';
+import { nearKeys } from '../../../src-enclave/data/registry/find-people.ts';
 
 it('lists the likely typing errors of an ID, but not the ID itself', () => {
   const near = nearKeys('P0099');

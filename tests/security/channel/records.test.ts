@@ -5,8 +5,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ChannelError } from '../../../src-enclave/security/channel/errors.ts';
 import { recordKey } from '../../../src-enclave/security/channel/key-schedule.ts';
-import { paddedLength } from '../../../src-enclave/security/channel/padding.ts';
 import {
+  paddedLength,
   chunkPayloadBytes,
   RecordReader,
   RecordWriter,

@@ -1,16 +1,38 @@
 // Detects the dialect of delimited text from its start: the delimiter, whether quotes enclose fields, and the position of the header.
 // Options given by the user take precedence.
 
-import { doubleQuotes, hasBackslashQuotes } from './backslash-quotes.ts';
-import { parseRecords } from './csv-records.ts';
-import type { CsvForm } from './csv-records.ts';
-import { QuoteGuard } from './quote-guard.ts';
-import type { RowShape } from './quote-guard.ts';
+import { parseRecords, type CsvForm } from './csv-records.ts';
+import { QuoteGuard, type RowShape } from './quote-guard.ts';
 import type { ReadOptions, SourceNote } from '../source-types.ts';
-import { layOutTable } from './table-layout.ts';
-import type { TableLayout } from './table-layout.ts';
+import { layOutTable, type TableLayout } from './table-layout.ts';
 import { hasWrappedRows, unwrapRows } from './wrapped-rows.ts';
 import type { TableRecord } from './header.ts';
+
+/**
+ * Detects backslash-escaped quotes from the start of a text. The quote must be followed by a letter or digit, because a field that merely
+ * ends with a backslash has a delimiter after its closing quote.
+ */
+function hasBackslashQuotes(text: string): boolean {
+  const sample = text.slice(0, 1_000_000);
+  return /(?:^|[,;\t|^\r\n])"/.test(sample) && /\\"[\p{L}\p{N}]/u.test(sample) && !/[\p{L}\p{N}]""/u.test(sample);
+}
+
+/**
+ * Converts backslash-escaped quotes as written by Spark and MySQL (`"Says \"no\", and goes"`) to the doubled quotes of standard CSV.
+ */
+async function* doubleQuotes(chunks: AsyncIterable<string>): AsyncGenerator<string, void, undefined> {
+  let rest = '';
+  for await (const chunk of chunks) {
+    const text = rest + chunk;
+    // A backslash and the character that it escapes may be in different chunks.
+    const isOpen = (/\\*$/.exec(text.slice(-1000))?.[0].length ?? 0) % 2 === 1;
+    rest = isOpen ? '\\' : '';
+    yield (isOpen ? text.slice(0, -1) : text).replaceAll(/\\(["\\\r\n])/g, (_, sign: string) =>
+      sign === '"' ? '""' : sign,
+    );
+  }
+  yield rest;
+}
 
 export type TableForm = CsvForm &
   TableLayout & {

@@ -9,7 +9,6 @@ import type { PredictionDetails } from '../../../data/registry/table/stored-pred
 import { spanCells } from './span-lines.ts';
 import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
-import { sourceLines, unsupportedWords } from './response-cells.ts';
 import type { Cell } from './table-formats.ts';
 import { labelsCell, trueLabels } from './label-lines.ts';
 import { sayRowNotes } from '../../../common/i18n/row-note-messages.ts';
@@ -17,8 +16,27 @@ import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { fieldCells, filledValues, formHeads } from '../fields/form-lines.ts';
 import { letterLine, type PatientOptions } from '../fields/patient-table.ts';
 import { notesOfPassage, withVisibleBoundaries } from '../../../common/schemas/datasets/patient-notes.ts';
+import { writtenMessages } from '../../../common/i18n/generation-messages.ts';
 
 const words = messagesOf('table');
+const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
+/** Returns the unsupported words with their reasons, or an empty string if there are none. */
+function unsupportedWords(said: Prediction, language: ResultLanguage): string {
+  if (said.kind !== 'written') return '';
+  const { reasons } = writtenMessages[language];
+  const marks = said.checked?.unsupported ?? [];
+  return marks.map(({ kind, start, end }) => `${oneLine(said.answer.slice(start, end))} (${reasons[kind]})`).join(', ');
+}
+
+/** Returns one line for each statement, with the passage of the input that it most resembles. */
+function sourceLines(said: Prediction, language: ResultLanguage): string {
+  if (said.kind !== 'written' || said.checked === undefined) return '';
+  return said.checked.statements
+    .map(({ start, end, source }) => `${said.answer.slice(start, end)} ← ${source ?? words[language].noSource}`)
+    .map(oneLine)
+    .join('\n');
+}
 
 type Column = readonly [head: string, cell: (row: NewRow, prediction: Prediction) => Cell];
 
