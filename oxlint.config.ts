@@ -68,6 +68,7 @@ export default defineConfig({
         'src-enclave/common/schemas/study/decode-terms.ts',
         'src-enclave/common/schemas/study/stored-terms.ts',
         'src-enclave/common/schemas/study/study.ts',
+        'src-enclave/migrations/terms.ts',
         'src-enclave/ml/recipe/stored.ts',
         'src-enclave/workflows/studies/create-study.ts',
       ],

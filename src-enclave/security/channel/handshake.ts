@@ -121,11 +121,7 @@ function checkFinished(message: Uint8Array, secrets: SessionSecrets, role: Role)
   expectPeer(timingSafeEqual(message.subarray(1), finishedMac(secrets, role)), 'finished-invalid');
 }
 
-function sessionOf<Peer>(
-  role: Role,
-  { records, exporter }: SessionSecrets,
-  peer: Peer,
-): Session<Peer> {
+function sessionOf<Peer>(role: Role, { records, exporter }: SessionSecrets, peer: Peer): Session<Peer> {
   return {
     peer,
     writer: new RecordWriter(role, records[role]),

@@ -42,9 +42,7 @@ export function clientShare(): ClientShare {
  * Returns the server's key share and the shared secret for a client's key share.
  * @throws ChannelError key-exchange-invalid.
  */
-export function answerShare(
-  client: Uint8Array,
-): { readonly bytes: Uint8Array; readonly secret: Uint8Array } {
+export function answerShare(client: Uint8Array): { readonly bytes: Uint8Array; readonly secret: Uint8Array } {
   const own = createX25519();
   const classic = sharedX25519(own.privateKey, client.subarray(0, x25519Bytes));
   const { cipherText, sharedSecret } = encapsulated(client.subarray(x25519Bytes));

@@ -82,11 +82,7 @@ export function sessionSecrets(
 
 /** Returns the report data for re-attestation. The exporter binds it to this session, and the nonce makes it fresh. */
 export function freshReportData(exporter: Uint8Array, nonce: Uint8Array): Uint8Array {
-  return createHash('sha512')
-    .update(`${label} report again`)
-    .update(exporter)
-    .update(nonce)
-    .digest();
+  return createHash('sha512').update(`${label} report again`).update(exporter).update(nonce).digest();
 }
 
 export function finishedMac({ finished, bound }: SessionSecrets, role: Role): Uint8Array {

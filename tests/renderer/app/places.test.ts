@@ -63,7 +63,8 @@ describe('routes', () => {
   });
 
   it('fall back to Home, or to the default tab, for an unknown URL hash', () => {
-    for (const hash of ['', '#', '#/', '#/nowhere', '#///', '#/runs', '#/data']) expect(places.parsePlace(hash)).toEqual({ kind: 'home' });
+    for (const hash of ['', '#', '#/', '#/nowhere', '#///', '#/runs', '#/data'])
+      expect(places.parsePlace(hash)).toEqual({ kind: 'home' });
     expect(places.parsePlace('#/trust/nowhere')).toEqual({ kind: 'trust', tab: 'server' });
   });
 });

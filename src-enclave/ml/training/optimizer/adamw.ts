@@ -31,7 +31,7 @@ type AdamWOptions = AdamWSettings & {
 };
 
 /** PyTorch's defaults (`torch.optim.AdamW`). */
-const [beta1, beta2, epsilon] = [0.9, 0.999, 1e-8];
+const defaults = { beta1: 0.9, beta2: 0.999, epsilon: 1e-8 };
 
 export function initAdamW(length: number): AdamWState {
   expectPositiveInteger(length, 'length');
@@ -51,6 +51,7 @@ export function updateAdamW(
   checkSegments(segments, parameters.length);
   if (gradients.length !== parameters.length || state.firstMoment.length !== parameters.length)
     throw new RangeError('parameters, gradients and the AdamW state must have the same length');
+  const { beta1, beta2, epsilon } = defaults;
   state.step++;
   const correction1 = 1 - integerPower(beta1, state.step);
   const rootOfCorrection2 = Math.sqrt(1 - integerPower(beta2, state.step));
