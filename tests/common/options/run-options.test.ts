@@ -39,6 +39,7 @@ describe('accelerators on other computers', () => {
 describe('defaults', () => {
   it('are the reference recipe for a bare simulation', () => {
     expect(simulate({})).toEqual({
+      command: 'simulate',
       demo: false,
       decoding: 'auto',
       question: null,
@@ -124,10 +125,8 @@ describe('defaults', () => {
       restarts: 2,
       readsMean: true,
       pooling: 'auto',
-      readsWhole: true,
       headFirst: true,
       words: true,
-      linearStage: true,
       readerVersion: 4,
       keepsPeople: true,
       maskStyle: 'words',

@@ -37,27 +37,21 @@ it('uses the defaults of train after a linear stage, whatever the study’s leng
   expect(options).toMatchObject({ epochs: 3, batchSize: 16, headLearningRate: 5e-3 });
 });
 
-it.each([
-  [3, 16],
-  [undefined, 3],
-] as const)(
-  'a synchronous simulation without a linear stage and with policy %s trains 96 rows for %i epochs',
-  (tuningPolicy, epochs) => {
-    const options = parseSimulateOptions({ together: 'steps' }, { cores: 1, storeRoot: 'store' });
-    const { federation, training, ...plan } = planIn(simulateEvents());
-    const { numbers } = numbersInSimulation(options, {
-      ...plan,
-      federation: federation && { ...federation, together: 'steps' },
-      training: { ...training, headFirst: undefined, tuningPolicy },
-    });
-    expect(
-      numbers(
-        Array.from({ length: 96 }, () => text),
-        planTuning({ mode: 'local-only' }, null),
-      ).epochs,
-    ).toBe(epochs);
-  },
-);
+it('a synchronous simulation without a linear stage trains 96 rows for 16 epochs', () => {
+  const options = parseSimulateOptions({ together: 'steps' }, { cores: 1, storeRoot: 'store' });
+  const { federation, training, ...plan } = planIn(simulateEvents());
+  const { numbers } = numbersInSimulation(options, {
+    ...plan,
+    federation: federation && { ...federation, together: 'steps' },
+    training: { ...training, headFirst: undefined },
+  });
+  expect(
+    numbers(
+      Array.from({ length: 96 }, () => text),
+      planTuning({ mode: 'local-only' }, null),
+    ).epochs,
+  ).toBe(16);
+});
 
 it('lowers the learning rates of a simulation’s baselines by the same factor as the federation’s', () => {
   const options = parseSimulateOptions({ together: 'steps' }, { cores: 1, storeRoot: 'store' });

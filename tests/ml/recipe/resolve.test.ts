@@ -242,8 +242,8 @@ describe('entity recognition', () => {
 
   describe('under secure aggregation', () => {
     const secure = { ...inSteps, aggregation: { rule: 'mean', secure: true } } as const;
-    const lengthOf = (rows: number, changed = {}, chosen = {}) =>
-      steppingOf({ ...resolve(null, secure, { ...flags, ...chosen }).recipe, ...changed }, () => 1)?.lengthFor(rows);
+    const lengthOf = (rows: number, chosen = {}) =>
+      steppingOf(resolve(null, secure, { ...flags, ...chosen }).recipe, () => 1)?.lengthFor(rows);
 
     it.each([
       [1200, { batch: 16, passes: 6, steps: 150, rateShare: 1 }],
@@ -254,11 +254,10 @@ describe('entity recognition', () => {
     });
 
     it.each([
-      ['an earlier policy', { tuningPolicy: 4 }, {}],
-      ['P-tuning v2', {}, { adapter: 'prefix' }],
-      ['a chosen batch size', {}, { batch: '16' }],
-    ])('keeps 16 rows in a step with %s', (_, changed, chosen) => {
-      expect(lengthOf(20_000, changed, chosen)).toMatchObject({ batch: 16, rateShare: 1 });
+      ['P-tuning v2', { adapter: 'prefix' }],
+      ['a chosen batch size', { batch: '16' }],
+    ])('keeps 16 rows in a step with %s', (_, chosen) => {
+      expect(lengthOf(20_000, chosen)).toMatchObject({ batch: 16, rateShare: 1 });
     });
   });
 });

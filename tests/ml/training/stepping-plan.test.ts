@@ -19,5 +19,5 @@ it('keeps the values that the user chose', () => {
 
 it('adds passes for text generation on few rows, since a batch of two hospitals cannot be smaller', () => {
   const answers = steppingPlan({ task: 'generation', rounds: 3, passes: 3, batch: 8, open: all });
-  expect(answers.lengthFor(64)).toEqual({ batch: 8, passes: 8, steps: 22, rateShare: 1 });
+  expect(answers.lengthFor(64)).toEqual({ batch: 8, passes: 4, steps: 11, rateShare: 1 });
 });

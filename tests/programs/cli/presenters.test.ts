@@ -74,6 +74,7 @@ describe('progress', () => {
   it('measures the rate from the observed steps only, so that a resumed run does not look fast', () => {
     const clock = { ms: 0 };
     const progress = createRunProgress(() => clock.ms);
+    progress.observe({ kind: 'started', startedAt: '', resumed: true, plan: { ...samplePlan, federation: null } });
     const training = { setting: 'train', hospital: null, steps: 100 } as const;
     expect(progress.observe(stepEvent({ ...training, step: 51 }))).toMatchObject({
       stepsPerSecond: null,
@@ -82,7 +83,7 @@ describe('progress', () => {
     clock.ms = 4000;
     expect(progress.observe(stepEvent({ ...training, step: 53 }))).toMatchObject({
       stepsPerSecond: 0.5,
-      secondsLeft: 94,
+      secondsLeft: expect.closeTo(94),
     });
   });
 

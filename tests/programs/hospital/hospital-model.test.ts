@@ -4,14 +4,13 @@ import { makeStudyOnDisk } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it.each([
-  ['a real hospital', 8, null, 2],
-  ['one of four virtual hospitals', 2, [0, 1, 2], 2],
-  ['a real hospital in a running study of 0.2.0', 2, null, undefined],
-] as const)('%s chooses the model with %i of 8 validation rows', async (_, count, rows, revision) => {
+  ['a real hospital', 8, null],
+  ['one of four virtual hospitals', 2, [0, 1, 2]],
+] as const)('%s chooses the model with %i of 8 validation rows', async (_, count, rows) => {
   const study = await makeStudyOnDisk(temporaryFolder());
   const job = study.job('ash', study.invite('ash', 'ws://127.0.0.1:1'));
   const model = await openHospitalModel(
-    { ...study.terms, linear: { words: false, maxBytes: 1, revision } },
+    { ...study.terms, linear: { words: false, maxBytes: 1, revision: 2 } },
     { ...job, hospital: 'ash', evaluatesShared: rows === null, data: { ...job.data, rows: rows && [...rows] } },
     { openData: () => Promise.reject(new Error('no dataset is registered')) },
   );

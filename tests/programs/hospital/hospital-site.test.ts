@@ -54,12 +54,11 @@ it('a hospital applies the stricter of the terms’ ε and its own, over all rou
 });
 
 it.each([
-  [4, 5, 0],
-  [5, 5, 1],
-  [4, 3, 1],
-] as const)('%i rows in batches of 4 under policy %i get %i warm-up steps', async (rows, tuningPolicy, warmupSteps) => {
+  [4, 0],
+  [5, 1],
+] as const)('%i rows in batches of 4 get %i warm-up steps', async (rows, warmupSteps) => {
   const { definition } = tinySession('bert', meanHead(), { kind: 'head' });
-  const terms = sampleTerms({ recipe: { ...sampleTerms().recipe, epochs: 1, batch: 4, tuningPolicy } });
+  const terms = sampleTerms({ recipe: { ...sampleTerms().recipe, epochs: 1, batch: 4, tuningPolicy: 5 } });
   const [hospital = ''] = terms.hospitals;
   const model = { definition, train: tinyTexts(meanHead(), rows) };
   const site = hospitalSite({ invitation: { terms, hospital }, job: {}, model, folder });
