@@ -36,7 +36,9 @@ describe.each([
     const site = new LinearSite({ ...shape, train, encoder: toyEncoder });
     const { model, baseline } = await site.run(fitLinearStage(linearTask(shape), initialAdapter(shape), true));
     const [first, second] = federation.published;
-    expect(adapterHash(expectDefined(first, 'round 1'))).toBe(adapterHash(packModel(model, baseline)));
+    expect(adapterHash(expectDefined(first, 'round 1'))).toBe(
+      adapterHash(packModel(model, baseline, { fineTuning: 'not-reached' })),
+    );
     const tuned = unpackModel(expectDefined(second, 'round 2'), 2);
     expect(tuned.adapter.get('gain')?.values[0]).toBeGreaterThan(1);
     expect(tuned).toMatchObject({ decision: { rows: 100 }, baseline });
@@ -216,7 +218,7 @@ it('takes other rows for a step on key passages, so that two sums cannot isolate
   const steps = () =>
     hospital.inbox.flatMap(({ message }) => (message.kind === 'step' && !message.sum?.isCount ? message : []));
   await federation.answerUntil(() => steps().length > 0);
-  const step = expectDefined(steps()[0], 'step');
+  const { readsKeyPassages: _, ...step } = expectDefined(steps()[0], 'step');
   expect(hospital.drawFor({ ...step, readsKeyPassages: true })).not.toEqual(hospital.drawFor(step));
   expect(() => hospital.drawFor({ ...step, readsKeyPassages: true, labelOffsets: undefined })).toThrow(
     expect.objectContaining({ code: 'contribution-refused' }),

@@ -99,7 +99,7 @@ function altered({ message, tensors }: FederationFrame, random: Random): Federat
   const [change, factor] = [random.integer(6), 1 + (1 + random.integer(50)) / 64];
   if (change === 0 && 'round' in message) return { message: { ...message, round: 1 + random.integer(5) }, tensors };
   if (change < 4 && message.kind === 'step') {
-    const { labelOffsets: _offsets, ...plain } = message;
+    const { labelOffsets: _offsets, readsKeyPassages: _passages, ...plain } = message;
     const place = random.integer(change === 1 ? 4 : 30);
     const asked = change === 1 ? { ...plain, round: 1, isHeadOnly: true as const } : message;
     return { message: { ...asked, part: place, step: place + 1 }, tensors };

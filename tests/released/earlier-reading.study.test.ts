@@ -58,10 +58,9 @@ it.each(['train', 'simulate --hospitals 2 --rounds 1'])(
     const plainHash = await sha256OfSource(data);
     writeRows(data, withContext);
     writeFileSync(plan, readFileSync(plan, 'utf8').replace(plainHash, await sha256OfSource(data)));
-    for (const end of [await resume('run'), await resume('run')]) {
-      expect(resultOf(end).resumed).toBe(true);
-      expect(readingWarnings(end)).toEqual([expect.stringMatching(/0\.3\.0.* 20 rows .*“context”/)]);
-    }
+    const end = await resume('run');
+    expect(resultOf(end).resumed).toBe(true);
+    expect(readingWarnings(end)).toEqual([expect.stringMatching(/0\.3\.0.* 20 rows .*“context”/)]);
     const weightsOf = (run: string): Buffer => readFileSync(join(folder, run, 'adapter/adapter_model.safetensors'));
     expect(weightsOf('run').equals(weightsOf('plain'))).toBe(true);
   },

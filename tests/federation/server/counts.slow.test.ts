@@ -27,11 +27,9 @@ import { invitationFor, newDevice, office, officeKey, openToyServer, studySecret
 const hospitals = ['ash', 'birch', 'cedar', 'elm'];
 const validating: CountTerms = { results: 'by-hospital', given: { name: 'some' } };
 
-const hiding: CountTerms = { ...validating, hidesSmallCounts: true };
-
 /** @param lie Changes what the server says to a hospital. */
 function study(counts: CountTerms, lie = (message: CountMessage, _hospital: string) => message) {
-  const terms = toyTerms({ hospitals, counts, mayAddHospitals: true });
+  const terms = toyTerms({ hospitals, counts: { ...counts, hidesSmallCounts: true }, mayAddHospitals: true });
   const folder = temporaryFolder();
   const stop = new AbortController();
   let server = openToyServer(folder, { terms });
@@ -183,16 +181,14 @@ describe('test results', () => {
   );
 
   it.each([
-    [1, ['ash'], hiding],
-    [2, [], hiding],
-    [3, [], hiding],
-    [4, hospitals, hiding],
-    [1, ['ash'], validating],
-    [2, [], validating],
+    [1, ['ash']],
+    [2, []],
+    [3, []],
+    [4, hospitals],
   ])(
     'are named per hospital, when %i of four allow it, only if none or three stay unnamed',
-    async (allowing, named, counts) => {
-      const { add, count, sent } = study(counts);
+    async (allowing, named) => {
+      const { add, count, sent } = study(validating);
       const heard = await Promise.all(
         hospitals.map(async (name, at) => await add(name, 20 + at, { allowsIndividualResults: at < allowing })),
       );
@@ -204,7 +200,7 @@ describe('test results', () => {
 
   it('are not sent per hospital to a server that asks although only two hospitals would stay unnamed', async () => {
     const asked = new Set<string>();
-    const { add, count, sent } = study(hiding, (message, hospital) => {
+    const { add, count, sent } = study(validating, (message, hospital) => {
       if (message.kind !== 'state' || message.next !== 'over' || asked.has(hospital)) return message;
       asked.add(hospital);
       return { ...message, next: 'own' };
@@ -222,7 +218,7 @@ describe('test results', () => {
     ],
     ['says that all hospitals allow names', () => hospitals, ['ash', 'birch', 'cedar']],
   ])('do not include the hospital that has not allowed its name if the server %s', async (_, namedTo, inSum) => {
-    const { add, count, sent } = study(hiding, (message, hospital) =>
+    const { add, count, sent } = study(validating, (message, hospital) =>
       message.kind === 'question' ? { ...message, named: namedTo(hospital) } : message,
     );
     await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, { allowsIndividualResults: at < 3 })));

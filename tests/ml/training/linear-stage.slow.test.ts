@@ -155,12 +155,12 @@ it('gives the probabilities of scikit-learn for the baseline', async () => {
   const notes = [
     ['dry cough and fever', 0],
     ['fever and dry cough, cough at night', 0],
-    ['no fever, dry cough', 0],
+    ['mild fever, dry cough', 0],
     ['cough and chest pain', 0],
     ['knee pain at night', 1],
     ['swollen knee and knee pain', 1],
-    ['chest pain and no cough', 2],
-    ['chest pain at rest, no fever', 2],
+    ['chest pain and mild cough', 2],
+    ['chest pain at rest, mild fever', 2],
   ] as const;
   // scikit-learn 1.9: TfidfVectorizer(sublinear_tf=True, min_df=2), LogisticRegression(C=10, class_weight='balanced').
   const expected = [0.362, 0.239, 0.398];

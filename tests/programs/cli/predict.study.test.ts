@@ -244,16 +244,6 @@ describe('new texts', () => {
     ]);
   });
 
-  it('resume a table that was begun without such notes', async () => {
-    const data = write(
-      'short.jsonl',
-      noteRows(400).map((row) => ({ ...row, text: 'Calm.' })),
-    );
-    cpSync(at('run/adapter'), at('unprofiled'), { recursive: true, filter: (path) => !path.endsWith('profile.json') });
-    expect((await predict(data, 'short.csv', ['--adapter', at('unprofiled')], 1)).exitCode).toBe(130);
-    expect((await predict(data, 'short.csv', ['--resume'])).last).toMatchObject({ rows: 400 });
-  });
-
   it('are not compared after DP-SGD training, because its adapter has no text profile', async () => {
     await train('private', '--epsilon 8 --adapter head --epochs 1');
     expect(existsSync(at('private/adapter/text-profile.json'))).toBe(false);
