@@ -44,8 +44,6 @@ const minorWarnings = new Set([
   'shielding-slower',
   'text-truncated',
 ]);
-/** Only early releases emitted this warning, which has no translation. The run's record has its numbers. */
-const formerTruncationCode = 'data-truncated';
 
 type LiveRunProps = {
   readonly record: RunRecord;
@@ -131,11 +129,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
         <Note title={t('shielding.accelerator')}>{t(`shielding.state.${accelerator}`)}</Note>
       )}
       <NotLearningNote points={record.points} summary={summary} />
-      <WarningNotes
-        warnings={record.warnings.filter(({ code }) => code !== formerTruncationCode)}
-        isMinor={(code) => minorWarnings.has(code)}
-        plan={plan}
-      />
+      <WarningNotes warnings={record.warnings} isMinor={(code) => minorWarnings.has(code)} plan={plan} />
       <LossCurves record={drawn} />
       <TestRunNote run={summary} />
       <RunConsent record={drawn} />

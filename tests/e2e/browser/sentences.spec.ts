@@ -35,7 +35,8 @@ async function sentencesWithNumbers(page: Page): Promise<readonly string[]> {
         element = element.parentElement;
       if (element !== null) found.add(element.innerText.replaceAll(/\s+/g, ' ').trim());
     }
-    return [...found];
+    // A closed disclosure shows no text.
+    return [...found].filter(Boolean);
   });
 }
 
