@@ -1,6 +1,7 @@
 // Guesses the encoding of a file that does not declare one. A guess that is not sure is reported, and the user can override it.
 
 import { isUtf8 } from 'node:buffer';
+import { decode } from 'iconv-lite';
 import { detect } from 'jschardet';
 
 import type { Encoding } from '../../common/schemas/datasets/source-kinds.ts';
@@ -49,9 +50,22 @@ export function detectEncoding(bytes: Uint8Array): Encoding {
   const sample = bytes.subarray(Math.max(0, first - contextBytes));
   const special = sample.filter((byte) => byte > 0x7f || byte === 0);
   // So few bytes are no evidence against the most common code page, unless it hardly uses them.
-  if (special.length < minSpecialBytes && !special.some(isRareInWindows)) return 'windows-1252';
+  if (special.length < minSpecialBytes && !special.some(isRareInWindows)) return westernByUnits(sample, special.length);
   const found = detect(sample, { detectEncodings: Object.keys(detectable) });
-  return detectable[found.encoding?.toLowerCase() ?? ''] ?? 'windows-1252';
+  const encoding = detectable[found.encoding?.toLowerCase() ?? ''] ?? 'windows-1252';
+  return encoding === 'windows-1252' ? westernByUnits(sample, special.length) : encoding;
+}
+
+/**
+ * The detector judges by letters. English notes have only the signs of units, for which it defaults to Windows-1252, and that turns "50 µg"
+ * from DOS into "50 æg". So if most of the special bytes are such signs, the Western code page that yields the most wins.
+ */
+function westernByUnits(bytes: Uint8Array, specialBytes: number): Encoding {
+  const unitsIn = (encoding: Encoding): number =>
+    decode(Buffer.from(bytes), encoding).match(/°[CF]\b|µ(?:g|mol|[lL])\b/g)?.length ?? 0;
+  const western = ['windows-1252', 'macintosh', 'ibm850'] as const;
+  const explaining = western.filter((encoding) => 2 * unitsIn(encoding) > specialBytes);
+  return explaining.toSorted((a, b) => unitsIn(b) - unitsIn(a))[0] ?? 'windows-1252';
 }
 
 /**
