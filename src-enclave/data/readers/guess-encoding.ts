@@ -61,11 +61,13 @@ export function detectEncoding(bytes: Uint8Array): Encoding {
  * from DOS into "50 æg". So if most of the special bytes are such signs, the Western code page that yields the most wins.
  */
 function westernByUnits(bytes: Uint8Array, specialBytes: number): Encoding {
-  const unitsIn = (encoding: Encoding): number =>
-    decode(Buffer.from(bytes), encoding).match(/°[CF]\b|µ(?:g|mol|[lL])\b/g)?.length ?? 0;
   const western = ['windows-1252', 'macintosh', 'ibm850'] as const;
-  const explaining = western.filter((encoding) => 2 * unitsIn(encoding) > specialBytes);
-  return explaining.toSorted((a, b) => unitsIn(b) - unitsIn(a))[0] ?? 'windows-1252';
+  const counted = western.map((encoding) => ({
+    encoding,
+    units: decode(Buffer.from(bytes), encoding).match(/°[CF]\b|µ(?:g|mol|[lL])\b/g)?.length ?? 0,
+  }));
+  const [best] = counted.filter(({ units }) => 2 * units > specialBytes).toSorted((a, b) => b.units - a.units);
+  return best?.encoding ?? 'windows-1252';
 }
 
 /**

@@ -7,7 +7,7 @@ import { listOf, member, textAt } from '../tables/json-value.ts';
 import type { RowLog } from '../row-log.ts';
 
 /**
- * Converts a task from Prodigy's `db-out` (prodi.gy/docs/api-interfaces) to a plain row. A task's `answer` is "accept", "reject" (the
+ * True for a rejected or ignored task or span of Prodigy's `db-out` (prodi.gy/docs/api-interfaces). An `answer` is "accept", "reject" (the
  * label or the spans are wrong) or "ignore". After binary annotations are merged, each span has its own `answer`.
  */
 const isRefused = (value: unknown): boolean => ['reject', 'ignore'].includes(textAt(value, 'answer'));

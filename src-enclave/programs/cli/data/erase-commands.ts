@@ -4,7 +4,7 @@ import { Failure } from '../../../common/base/failure.ts';
 import { sayErasure } from '../../../common/i18n/erasure-messages.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ErasureRequest } from '../../../common/schemas/datasets/erasure.ts';
-import { readIdList } from '../../../data/readers/consent/id-list.ts';
+import { doubtsAboutList, readIdList } from '../../../data/readers/consent/id-list.ts';
 import { eraseLetters } from '../../../data/registry/erasure/erase-letters.ts';
 import { findLetter } from '../../../data/registry/erasure/find-letter.ts';
 import { planErasure } from '../../../data/registry/erasure/plan-erasure.ts';
@@ -53,7 +53,7 @@ export async function runEraseCommand(asked: Invocation): Promise<ExitCode> {
     throw new Failure('option-invalid', 'Pass either --keys FILE, or --all for all withdrawn patients.');
   const list = path === null ? null : await readIdList(await readGivenOrInput(path));
   // An erasure does not report the IDs that match nobody, so every ID that may have been decoded wrongly stops it.
-  if (list?.codePage && list.keys.some((key) => /\P{ASCII}/u.test(key)))
+  if (list && doubtsAboutList(list).some(({ kind }) => kind === 'encoding'))
     throw new Failure(
       'data-invalid',
       'The list has letters outside ASCII, and its encoding is uncertain. Save it as UTF-8.',
