@@ -53,8 +53,8 @@ export const openersOf: Readonly<Record<string, readonly string[]>> = {
   'predicted-spans.ts': ['data/registry/table/row-reasons.ts'],
   'recipe.ts': [
     'common/schemas/study/term-rows.ts',
-    'reports/paper/facts-of-run.ts',
-    'reports/paper/facts-of-study.ts',
+    'reports/journal/facts-of-run.ts',
+    'reports/journal/facts-of-study.ts',
   ],
   'run.ts': ['workflows/runs/folder/run-folder.ts'],
   'terms.ts': ['federation/server/study-server.ts', 'programs/hospital/hospital-enclave.ts'],

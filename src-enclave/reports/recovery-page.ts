@@ -2,8 +2,8 @@
 
 import { formatIn } from '../common/i18n/number-format.ts';
 import type { ResultLanguage } from '../common/i18n/result-numbers.ts';
-import { html } from './html-escape.ts';
-import { renderPage } from './page.ts';
+import { html } from './render/html-escape.ts';
+import { renderPage } from './render/page.ts';
 import { messagesOf } from '../common/i18n/sentence.ts';
 
 const texts = messagesOf('recovery');

@@ -1,7 +1,7 @@
 // Renders the report's tables, legends and cards. Tables give the numbers behind each chart for reading, copying and screen readers.
 
-import { html, nothing, type Html } from './html-escape.ts';
-import type { RunView } from './run-view.ts';
+import { html, nothing, type Html } from './render/html-escape.ts';
+import type { RunView } from './run/run-view.ts';
 
 export type Column = { readonly head: string; readonly isNumber: boolean };
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { renderReport } from '../../src-enclave/reports/render-report.ts';
+import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { simulateEvents, trainEvents } from '../support/run-events.ts';
 
 const hostile = `<script>document.title='stolen'</script><img src=https://evil.example onerror="alert(1)">`;

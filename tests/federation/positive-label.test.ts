@@ -9,7 +9,7 @@ import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figure
 import { evaluatorOf, studyEvaluatorOf } from '../../src-enclave/ml/tasks/index.ts';
 import { packModel } from '../../src-enclave/ml/training/linear/published-model.ts';
 import { withMovedThreshold } from '../../src-enclave/programs/hospital/shared-result.ts';
-import { factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
+import { factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
 import { binaryRows, countsOfRows } from '../support/counted-rows.ts';
 import { officeSource } from '../support/screens/paper-samples.ts';
 

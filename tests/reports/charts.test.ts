@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { spread } from '../../src-enclave/reports/charts/frame.ts';
 import { lineChart } from '../../src-enclave/reports/charts/line.ts';
 import { seriesStyle } from '../../src-enclave/reports/charts/series-style.ts';
-import { spansOfRounds } from '../../src-enclave/reports/sections/exchange.ts';
-import { smooth, smoothingWindow } from '../../src-enclave/reports/sections/learning.ts';
+import { spansOfRounds } from '../../src-enclave/reports/run/exchange.ts';
+import { smooth, smoothingWindow } from '../../src-enclave/reports/run/learning.ts';
 
 describe('spread', () => {
   it('keeps the gap, the order and the limits whenever the labels fit', () => {

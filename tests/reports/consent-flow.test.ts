@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { factsOfRun } from '../../src-enclave/reports/paper/facts-of-run.ts';
-import { localFlow } from '../../src-enclave/reports/paper/flows.ts';
-import { wordingIn } from '../../src-enclave/reports/paper/wording.ts';
+import { factsOfRun } from '../../src-enclave/reports/journal/facts-of-run.ts';
+import { localFlow } from '../../src-enclave/reports/journal/flows.ts';
+import { wordingIn } from '../../src-enclave/reports/journal/wording.ts';
 import { datasetEntry } from '../support/screens/data-samples.ts';
 import { scenarioRun } from '../support/screens/scenario-run.ts';
 

@@ -3,12 +3,12 @@
 import { expect, it } from 'vitest';
 import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
-import { factsOfRun } from '../../src-enclave/reports/paper/facts-of-run.ts';
-import { factsOfHospital } from '../../src-enclave/reports/paper/facts-of-study.ts';
-import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';
-import { writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
-import { renderReport } from '../../src-enclave/reports/render-report.ts';
+import { factsOfRun } from '../../src-enclave/reports/journal/facts-of-run.ts';
+import { factsOfHospital } from '../../src-enclave/reports/journal/facts-of-study.ts';
+import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
+import { writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
+import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { trainEvents } from '../support/run-events.ts';
 import { scenarioRun } from '../support/screens/scenario-run.ts';
 import { finishedStudy, wordCountingStudy } from '../support/screens/study-views.ts';

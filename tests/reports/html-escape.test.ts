@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { escapeHtml, html } from '../../src-enclave/reports/html-escape.ts';
+import { escapeHtml, html } from '../../src-enclave/reports/render/html-escape.ts';
 
 describe('html', () => {
   it('escapes values and keeps its own markup', () => {

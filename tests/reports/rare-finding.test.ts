@@ -7,7 +7,7 @@ import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.t
 import { findingLines } from '../../src-enclave/common/i18n/finding-messages.ts';
 import type { Metrics, RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { findingOf } from '../../src-enclave/common/schemas/results/run-finding.ts';
-import { renderReport } from '../../src-enclave/reports/render-report.ts';
+import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { rareFindingEvents } from '../support/screens/finding-scenarios.ts';
 
 const events = rareFindingEvents();

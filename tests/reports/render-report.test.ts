@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { runEventSchema, type RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
-import { findMain } from '../../src-enclave/reports/findings.ts';
-import { renderReport } from '../../src-enclave/reports/render-report.ts';
-import { viewRun } from '../../src-enclave/reports/run-view.ts';
+import { findMain } from '../../src-enclave/reports/run/findings.ts';
+import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
+import { viewRun } from '../../src-enclave/reports/run/run-view.ts';
 import { planIn, simulateEvents, trainEvents } from '../support/run-events.ts';
 
 const without = (events: readonly RunEvent[], ...kinds: readonly RunEvent['kind'][]): RunEvent[] =>

@@ -11,10 +11,10 @@ import { pageOfStudy } from '../../src-enclave/programs/desktop/models/colleague
 import { officeCardContent } from '../../src-enclave/programs/office/study-card.ts';
 import { countLines } from '../../src-enclave/reports/describe-counts.ts';
 import { describeView } from '../../src-enclave/reports/describe-office.ts';
-import { factsOfHospital, factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
-import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';
-import { writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
+import { factsOfHospital, factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
+import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
+import { writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
 import { recordStudy } from '../support/federation/recorded-study.ts';
 import { noisyStudy } from '../support/screens/study-views.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

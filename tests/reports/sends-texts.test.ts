@@ -1,9 +1,9 @@
 // What reports say about the records follows the table of disclosures.
 
 import { expect, it } from 'vitest';
-import { factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
-import { writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
+import { factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
+import { writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
 import { sendsTexts } from '../../src-enclave/reports/sends-texts.ts';
 import { officeSource } from '../support/screens/paper-samples.ts';
 

@@ -8,10 +8,10 @@ import type { Metrics } from '../../src-enclave/common/schemas/results/metrics.t
 import { suppressSmall } from '../../src-enclave/common/schemas/results/small-counts.ts';
 import { isSmallCount } from '../../src-enclave/common/schemas/study/count-terms.ts';
 import type { CountView, Figures } from '../../src-enclave/common/schemas/study/counts.ts';
-import { factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
-import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';
-import { blocksOf, writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
+import { factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
+import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
+import { blocksOf, writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
 import { describeFinding, describeModels } from '../../src-enclave/workflows/runs/release/run-result.ts';
 import { officeSource } from '../support/screens/paper-samples.ts';
 

@@ -12,12 +12,12 @@ import {
 } from '../../src-enclave/common/schemas/results/stage-record.ts';
 import { rowsUsed } from '../../src-enclave/common/schemas/study/rows-used.ts';
 import { sayStages } from '../../src-enclave/common/i18n/stage-messages.ts';
-import { factsOfRun } from '../../src-enclave/reports/paper/facts-of-run.ts';
-import { factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
-import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';
-import { blocksOf, writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
-import { renderReport } from '../../src-enclave/reports/render-report.ts';
+import { factsOfRun } from '../../src-enclave/reports/journal/facts-of-run.ts';
+import { factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
+import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
+import { blocksOf, writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
+import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { LinearFederation } from '../federation/linear-federation.ts';
 import { officeSource } from '../support/screens/paper-samples.ts';
 import { trainEvents } from '../support/run-events.ts';

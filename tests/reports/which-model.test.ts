@@ -5,7 +5,7 @@ import { countedIn, testCountsLength } from '../../src-enclave/federation/counts
 import { describeDisclosures } from '../../src-enclave/common/schemas/study/disclosures.ts';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
-import { renderReport } from '../../src-enclave/reports/render-report.ts';
+import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { describeModels } from '../../src-enclave/workflows/runs/release/run-result.ts';
 import { historyAfter, packModel, unpackModel } from '../../src-enclave/ml/training/linear/published-model.ts';
 import { keptEvents, rareFindingEvents } from '../support/screens/finding-scenarios.ts';

@@ -6,7 +6,7 @@ import { messagesOf } from './sentence.ts';
 
 const words = messagesOf('consentShare');
 
-/** The counts are exact. reports/paper/consent-stage.ts decides whether they may be published. */
+/** The counts are exact. reports/journal/consent-stage.ts decides whether they may be published. */
 export function sayConsent(share: ConsentShare | undefined, language: ResultLanguage): string {
   const say = words[language];
   return share?.isRecorded ? say.recorded({ usable: share.usable, count: share.patients }) : say.notRecorded;

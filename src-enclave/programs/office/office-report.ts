@@ -9,10 +9,10 @@ import { officePaperFolder, readPaperTexts } from '../../workflows/host/paper-te
 import { underFreeName } from '../../workflows/host/save-place.ts';
 import { reportFiles } from '../../common/schemas/study/office.ts';
 import { resultLanguages } from '../../common/i18n/result-numbers.ts';
-import { factsOfOffice, officeSourceFile, type OfficeSource } from '../../reports/paper/facts-of-study.ts';
-import { writeManuscript } from '../../reports/paper/manuscript.ts';
-import { figureFiles, paperExtensions, renderPaper } from '../../reports/paper/paper-files.ts';
-import { renderHtml } from '../../reports/paper/render-html.ts';
+import { factsOfOffice, officeSourceFile, type OfficeSource } from '../../reports/journal/facts-of-study.ts';
+import { writeManuscript } from '../../reports/journal/manuscript.ts';
+import { figureFiles, paperExtensions, renderPaper } from '../../reports/journal/paper-files.ts';
+import { renderHtml } from '../../reports/journal/render-html.ts';
 import { sha256Hex, sha256OfFile } from '../../common/base/digest.ts';
 
 const makeFolder = async (path: string): Promise<unknown> =>

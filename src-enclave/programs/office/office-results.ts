@@ -22,7 +22,7 @@ import { modelCard, withPeftFiles } from '../../workflows/runs/release/model-car
 import { officeCardContent } from './study-card.ts';
 import { writeOfficeReport } from './office-report.ts';
 import { readDecision } from '../../ml/model/adapters/decision-file.ts';
-import type { OfficeSource } from '../../reports/paper/facts-of-study.ts';
+import type { OfficeSource } from '../../reports/journal/facts-of-study.ts';
 import { wordColumns } from '../../ml/model/adapters/word-file.ts';
 import { withFineTuning } from '../../common/schemas/results/provenance.ts';
 import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';

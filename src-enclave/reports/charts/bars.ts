@@ -3,7 +3,7 @@
 
 import { scaleLinear } from 'd3-scale';
 import { shorten } from '../format.ts';
-import { html, type Html } from '../html-escape.ts';
+import { html, type Html } from '../render/html-escape.ts';
 import { chartWidth, drawing, valueAxis, type ChartText } from './frame.ts';
 import { filledBar, round1, type SeriesStyle } from './series-style.ts';
 

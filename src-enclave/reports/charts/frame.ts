@@ -1,7 +1,7 @@
 // Provides the parts that all charts share: the SVG element with its accessible name and description, the axes, and label placement without
 // overlaps. Sizes are in SVG units, which the page shows at about one pixel each.
 
-import { html, type Html } from '../html-escape.ts';
+import { html, type Html } from '../render/html-escape.ts';
 import { round1 } from './series-style.ts';
 
 export type ChartText = {

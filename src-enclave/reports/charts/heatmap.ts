@@ -2,9 +2,9 @@
 // every count be copied and read aloud. The diagonal has a border as well as a shade.
 
 import { sumOf } from '../../common/base/sums.ts';
-import { html, type Html } from '../html-escape.ts';
+import { html, type Html } from '../render/html-escape.ts';
 import type { Confusion } from '../../common/schemas/results/run-events.ts';
-import type { RunView } from '../run-view.ts';
+import type { RunView } from '../run/run-view.ts';
 
 const shades = 7;
 /** With more labels the columns are numbered, because their names would not fit. */

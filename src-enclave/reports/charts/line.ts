@@ -3,7 +3,7 @@
 import { scaleLinear } from 'd3-scale';
 import { curveMonotoneX, line } from 'd3-shape';
 import { shorten } from '../format.ts';
-import { html, type Html } from '../html-escape.ts';
+import { html, type Html } from '../render/html-escape.ts';
 import { bottomAxis, drawing, leftAxis, spread, type ChartText } from './frame.ts';
 import { dashAttribute, markerAt, round1, rounded, seriesStyle, type SeriesStyle } from './series-style.ts';
 

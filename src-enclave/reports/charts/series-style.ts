@@ -11,7 +11,7 @@ import {
   symbolTriangle,
   type SymbolType,
 } from 'd3-shape';
-import { html, type Html } from '../html-escape.ts';
+import { html, type Html } from '../render/html-escape.ts';
 
 export type SeriesStyle = {
   /** The CSS class that sets the colour. */

@@ -6,10 +6,10 @@ import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
 import { messagesOf } from '../../common/i18n/sentence.ts';
 import type { ComparisonView } from '../../common/ipc/comparison-calls.ts';
 import { areTooFewForVerdict, type Interval } from '../../common/schemas/results/confidence-intervals.ts';
-import { html, Html } from '../html-escape.ts';
-import { renderPage } from '../page.ts';
-import { svgOf } from '../paper/drawing.ts';
-import { drawPanels, type Panel } from '../paper/forest-plot.ts';
+import { html, Html } from '../render/html-escape.ts';
+import { renderPage } from '../render/page.ts';
+import { svgOf } from '../render/drawing.ts';
+import { drawPanels, type Panel } from '../journal/forest-plot.ts';
 import { card, dataTable, namedNumbers, scrollable } from '../tables.ts';
 import type { MethodResult, MethodResults, PairedScore } from './method-results.ts';
 

@@ -11,7 +11,7 @@ import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices
 import type { Option } from '../../../src-enclave/common/options/option.ts';
 import { adapterOptions, trainingOptions } from '../../../src-enclave/common/options/table.ts';
 import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
-import { renderReport } from '../../../src-enclave/reports/render-report.ts';
+import { renderReport } from '../../../src-enclave/reports/run/render-report.ts';
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
 import { fakeContext } from '../../programs/cli/support/fake-context.ts';

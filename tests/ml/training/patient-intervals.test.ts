@@ -8,8 +8,8 @@ import { withPositiveLabel } from '../../../src-enclave/common/schemas/results/c
 import { labelMetrics } from '../../../src-enclave/ml/training/evaluation/label-metrics.ts';
 import { pairedWith } from '../../../src-enclave/ml/training/evaluation/paired.ts';
 import { rankingOf } from '../../../src-enclave/ml/training/evaluation/ranking.ts';
-import { factsOfOffice } from '../../../src-enclave/reports/paper/facts-of-study.ts';
-import { publishable } from '../../../src-enclave/reports/paper/publishable.ts';
+import { factsOfOffice } from '../../../src-enclave/reports/journal/facts-of-study.ts';
+import { publishable } from '../../../src-enclave/reports/journal/publishable.ts';
 import { gainOnOwnLabels } from '../../../src-enclave/workflows/simulation/own-labels.ts';
 import { atOneSite, coverageOf } from '../../support/interval-coverage.ts';
 import { judgeScores, scoredTexts, type ScoredRow } from '../../support/pooled-scores.ts';

@@ -8,7 +8,7 @@ import { DataVault } from '../../../src-enclave/programs/desktop/data/data-vault
 import { approvalsOf } from '../../../src-enclave/programs/desktop/papers/approvals.ts';
 import { paperHandlers } from '../../../src-enclave/programs/desktop/papers/paper-service.ts';
 import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
-import { officeSourceFile, officeSourceSchema } from '../../../src-enclave/reports/paper/facts-of-study.ts';
+import { officeSourceFile, officeSourceSchema } from '../../../src-enclave/reports/journal/facts-of-study.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
 import { officeSource } from '../../support/screens/paper-samples.ts';
 import {

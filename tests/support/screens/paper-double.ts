@@ -3,10 +3,10 @@
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { withEdit } from '../../../src-enclave/workflows/host/paper-texts.ts';
 import type { Handlers } from '../../../src-enclave/common/ipc/contract.ts';
-import { factsOfRun } from '../../../src-enclave/reports/paper/facts-of-run.ts';
-import { factsOfHospital, factsOfOffice } from '../../../src-enclave/reports/paper/facts-of-study.ts';
-import type { PaperFacts } from '../../../src-enclave/reports/paper/facts.ts';
-import { writeManuscript } from '../../../src-enclave/reports/paper/manuscript.ts';
+import { factsOfRun } from '../../../src-enclave/reports/journal/facts-of-run.ts';
+import { factsOfHospital, factsOfOffice } from '../../../src-enclave/reports/journal/facts-of-study.ts';
+import type { PaperFacts } from '../../../src-enclave/reports/journal/facts.ts';
+import { writeManuscript } from '../../../src-enclave/reports/journal/manuscript.ts';
 import type {
   AppContract,
   OfficeRecord,

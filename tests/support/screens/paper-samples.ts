@@ -6,7 +6,7 @@ import { feasibilityOf } from '../../../src-enclave/federation/counts/row-counts
 import { testCounts, testCountsLength } from '../../../src-enclave/federation/counts/test-counts.ts';
 import type { CountView, Pooled } from '../../../src-enclave/common/schemas/study/counts.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
-import type { OfficeSource } from '../../../src-enclave/reports/paper/facts-of-study.ts';
+import type { OfficeSource } from '../../../src-enclave/reports/journal/facts-of-study.ts';
 import { addTo } from '../../../src-enclave/security/secagg/masks.ts';
 import { judged, madeUpRows } from '../counted-rows.ts';
 import { officeRecord } from './office-scenarios.ts';

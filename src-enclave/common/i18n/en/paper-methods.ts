@@ -1,4 +1,4 @@
-// The English sentences from which a report's outcome definition and methods are generated (reports/paper/generated-texts.ts).
+// The English sentences from which a report's outcome definition and methods are generated (reports/journal/generated-texts.ts).
 
 export const methods = {
   aims: {

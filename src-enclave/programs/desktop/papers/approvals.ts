@@ -4,7 +4,7 @@ import { coversVersion } from '../../../common/schemas/datasets/dataset.ts';
 import { dayOf } from '../../../common/schemas/datasets/days.ts';
 import { isForTerms } from '../../../common/schemas/datasets/records.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
-import type { PaperApproval } from '../../../reports/paper/facts.ts';
+import type { PaperApproval } from '../../../reports/journal/facts.ts';
 
 type User = { readonly run: string } | { readonly termsHash: string };
 

@@ -19,18 +19,18 @@ import { slugOf } from '../../../common/schemas/datasets/record-ids.ts';
 import { progressOf } from '../../../common/schemas/study/study-progress.ts';
 import { currentToLabel } from '../../../data/registry/labelling-descriptions.ts';
 import { datasetAgreement } from '../../../data/registry/second-labels.ts';
-import type { Manuscript } from '../../../reports/paper/exhibits.ts';
+import type { Manuscript } from '../../../reports/journal/exhibits.ts';
 import { rowsUsed } from '../../../common/schemas/study/rows-used.ts';
-import { factsOfRun } from '../../../reports/paper/facts-of-run.ts';
+import { factsOfRun } from '../../../reports/journal/facts-of-run.ts';
 import {
   factsOfHospital,
   factsOfOffice,
   officeSourceFile,
   officeSourceSchema,
-} from '../../../reports/paper/facts-of-study.ts';
-import type { PaperDataset, PaperFacts } from '../../../reports/paper/facts.ts';
-import { writeManuscript } from '../../../reports/paper/manuscript.ts';
-import { figureFiles, paperExtensions, renderPaper } from '../../../reports/paper/paper-files.ts';
+} from '../../../reports/journal/facts-of-study.ts';
+import type { PaperDataset, PaperFacts } from '../../../reports/journal/facts.ts';
+import { writeManuscript } from '../../../reports/journal/manuscript.ts';
+import { figureFiles, paperExtensions, renderPaper } from '../../../reports/journal/paper-files.ts';
 import { eventsOfFolder } from '../../../security/storage/study-events.ts';
 import type { DataVault } from '../data/data-vault.ts';
 import type { RunManager } from '../runs/run-manager.ts';

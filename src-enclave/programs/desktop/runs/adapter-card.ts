@@ -3,7 +3,7 @@
 import type { Metrics, RunPlan } from '../../../common/schemas/results/run-events.ts';
 import type { RunSummary } from '../../../common/schemas/results/run-record.ts';
 import { adapterWithTargets } from '../../../reports/adapter-name.ts';
-import { combinedBy } from '../../../reports/run-view.ts';
+import { combinedBy } from '../../../reports/run/run-view.ts';
 import { reportMessages } from '../../../reports/report-messages.ts';
 import { bullets, type CardContent } from '../../../workflows/runs/release/model-card.ts';
 import { describeFinding, describeModels, stagesSection } from '../../../workflows/runs/release/run-result.ts';

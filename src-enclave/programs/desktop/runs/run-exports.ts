@@ -12,7 +12,7 @@ import { measureOf } from '../../../common/schemas/results/case-figures.ts';
 import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
 import type { Metrics } from '../../../common/schemas/results/run-events.ts';
 import { readEvents } from '../../../reports/read-events.ts';
-import { renderReport } from '../../../reports/render-report.ts';
+import { renderReport } from '../../../reports/run/render-report.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { readProfile, writeProfile } from '../../../workflows/runs/predict/text-profile.ts';
 import { saveRunAdapter } from '../../../workflows/runs/folder/run-adapter.ts';

@@ -13,7 +13,7 @@ import { isLockFile, takeFolder, type FolderLock } from '../../../common/base/fo
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
 import { planSchema, type RunEvent, type RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { identifierCheckVersion } from '../../../data/identifiers/identifier-class.ts';
-import { renderReport } from '../../../reports/render-report.ts';
+import { renderReport } from '../../../reports/run/render-report.ts';
 import { readEvents } from '../../../reports/read-events.ts';
 import { decodeRunState, encodeRunState, initialRunState, type RunState } from './run-state.ts';
 import { deltasOfRun, removeServerWeights } from './server-files.ts';

@@ -4,8 +4,8 @@ import { sayConsent } from '../../common/i18n/consent-share-messages.ts';
 import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import { renderNote } from '../../common/i18n/note-messages.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import { html, type Html } from '../html-escape.ts';
-import type { RunView } from '../run-view.ts';
+import { html, type Html } from '../render/html-escape.ts';
+import type { RunView } from './run-view.ts';
 import { card } from '../tables.ts';
 
 function consentLines({ plan: { data }, sampleConsent, language, say }: RunView): readonly string[] {

@@ -16,8 +16,8 @@ import {
 } from 'docx';
 import type { IStylesOptions } from 'docx';
 import { sumOf } from '../../common/base/sums.ts';
-import { printable } from '../html-escape.ts';
-import { widthOf } from './drawing.ts';
+import { printable } from '../render/html-escape.ts';
+import { widthOf } from '../render/drawing.ts';
 import { linesOf, type Block, type Figure, type Manuscript, type Table as TableBlock } from './exhibits.ts';
 import { wordFigure } from './word-figure.ts';
 

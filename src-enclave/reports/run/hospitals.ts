@@ -3,8 +3,8 @@
 import { sumBy, sumOf } from '../../common/base/sums.ts';
 import { groupedBars, stackedBars, type Bar, type BarGroup } from '../charts/bars.ts';
 import { areaSwatch, lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
-import { html, type Html } from '../html-escape.ts';
-import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
+import { html, type Html } from '../render/html-escape.ts';
+import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from './run-view.ts';
 import { card, dataTable, legend, namedNumbers, tableUnder, type Cell } from '../tables.ts';
 import { caseMessages } from '../../common/i18n/case-messages.ts';
 import type { ComparedMeasure } from '../../common/schemas/results/metrics.ts';

@@ -1,9 +1,9 @@
 // Summarises a run in one figure and one sentence that its numbers support, as chosen by common/schemas/results/run-finding.ts. It makes no
 // claims about patients or care.
 
-import { caseMessages, largeFigures } from '../common/i18n/case-messages.ts';
-import { findingLines } from '../common/i18n/finding-messages.ts';
-import { isNotUsable, findingOf, type Finding as Found } from '../common/schemas/results/run-finding.ts';
+import { caseMessages, largeFigures } from '../../common/i18n/case-messages.ts';
+import { findingLines } from '../../common/i18n/finding-messages.ts';
+import { isNotUsable, findingOf, type Finding as Found } from '../../common/schemas/results/run-finding.ts';
 import { mainTest, scoreOf, type RunView } from './run-view.ts';
 
 export type Finding = {

@@ -3,8 +3,8 @@
 import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
 import type { CaseFigures } from '../../common/schemas/results/metrics.ts';
 import type { Curves } from './curves.ts';
-import { figureWidth, ink, line, lineHeight, rectangle, segment, text, wrapped } from './drawing.ts';
-import type { Drawing, Mark, Point } from './drawing.ts';
+import { figureWidth, ink, line, lineHeight, rectangle, segment, text, wrapped } from '../render/drawing.ts';
+import type { Drawing, Mark, Point } from '../render/drawing.ts';
 import type { Evaluation } from './facts.ts';
 import { measureText } from './measures.ts';
 import type { Wording } from './wording.ts';

@@ -1,7 +1,7 @@
 // A figure as a list of lines, dots and texts with literal colours, so that the same figure can be written as SVG and as shapes in a Word
 // file. Lengths are CSS pixels (96 per inch), and the origin is at the top left.
 
-import { escapeHtml } from '../html-escape.ts';
+import { escapeHtml } from './html-escape.ts';
 
 export type Point = readonly [x: number, y: number];
 

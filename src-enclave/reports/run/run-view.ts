@@ -1,12 +1,12 @@
 // Prepares a run's data for the report, in one language. It contains no markup.
 
-import { sumBy, sumOf } from '../common/base/sums.ts';
-import { failureFor } from '../common/i18n/failure-messages.ts';
-import { measureOf, scoreBy } from '../common/schemas/results/case-figures.ts';
-import { aggregationNames } from '../common/wire/aggregation-rule.ts';
-import type { Measure } from '../common/schemas/results/metrics.ts';
-import { formatIn, type Format } from '../common/i18n/number-format.ts';
-import type { ResultLanguage } from '../common/i18n/result-numbers.ts';
+import { sumBy, sumOf } from '../../common/base/sums.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { measureOf, scoreBy } from '../../common/schemas/results/case-figures.ts';
+import { aggregationNames } from '../../common/wire/aggregation-rule.ts';
+import type { Measure } from '../../common/schemas/results/metrics.ts';
+import { formatIn, type Format } from '../../common/i18n/number-format.ts';
+import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
 import type {
   Confusion,
   Exchanged,
@@ -15,13 +15,13 @@ import type {
   RunEvent,
   RunPlan,
   RunResult,
-} from '../common/schemas/results/run-events.ts';
-import { isGenerative } from '../common/schemas/tasks/index.ts';
-import { hospitalName } from '../common/i18n/hospital-names.ts';
-import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
-import { reportMessages, type ReportMessages } from './report-messages.ts';
-import type { ResultModel } from '../common/schemas/results/result-model.ts';
-import { decodePlan } from '../common/schemas/results/decode-plan.ts';
+} from '../../common/schemas/results/run-events.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
+import { hospitalName } from '../../common/i18n/hospital-names.ts';
+import { RunHistory, type EvaluationEvent, type EventOf } from '../run-history.ts';
+import { reportMessages, type ReportMessages } from '../report-messages.ts';
+import type { ResultModel } from '../../common/schemas/results/result-model.ts';
+import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 export type Hospital = {
   readonly id: string;

@@ -4,8 +4,8 @@ import { integerBits, type Arithmetic, plannedRecipe } from '../../common/schema
 import { renderWarning } from '../../common/i18n/warning-messages.ts';
 import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
-import { html, type Html } from '../html-escape.ts';
-import { combinedBy, nameOf, type RunView } from '../run-view.ts';
+import { html, type Html } from '../render/html-escape.ts';
+import { combinedBy, nameOf, type RunView } from './run-view.ts';
 import { describeSplit } from '../report-messages.ts';
 import { card, definitions, type Definition } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';

@@ -3,8 +3,8 @@
 
 import { writtenColumns, writtenRows, writtenMessages } from '../../common/i18n/generation-messages.ts';
 import { resultNumbers } from '../../common/i18n/result-numbers.ts';
-import type { Html } from '../html-escape.ts';
-import { mainTest, type RunView } from '../run-view.ts';
+import type { Html } from '../render/html-escape.ts';
+import { mainTest, type RunView } from './run-view.ts';
 import { tableCard } from './cases.ts';
 
 export function generatedTextCard(view: RunView): Html | null {

@@ -2,7 +2,7 @@
 
 import type { BlockOf, PaperBlock } from '../../common/schemas/results/paper.ts';
 import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
-import { svgOf, type Drawing } from './drawing.ts';
+import { svgOf, type Drawing } from '../render/drawing.ts';
 import type { Wording } from './wording.ts';
 
 export type Figure = BlockOf<'figure'> & { readonly drawing: Drawing };

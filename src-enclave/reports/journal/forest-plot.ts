@@ -1,8 +1,8 @@
 // Draws a forest plot with one row for each hospital, pooled result or method, and one panel for each measure.
 
 import type { Figures } from '../../common/schemas/study/counts.ts';
-import { figureWidth, ink, line, lineHeight, rectangle, segment, text, wrapped } from './drawing.ts';
-import type { Drawing, Mark, Point } from './drawing.ts';
+import { figureWidth, ink, line, lineHeight, rectangle, segment, text, wrapped } from '../render/drawing.ts';
+import type { Drawing, Mark, Point } from '../render/drawing.ts';
 import { estimateOf, type Estimate, type MeasureName } from './measures.ts';
 import type { Wording } from './wording.ts';
 

@@ -3,8 +3,8 @@
 import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.ts';
 import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import { describePrivacy } from '../describe-privacy.ts';
-import { html, type Html } from '../html-escape.ts';
-import { nameOf, type RunView } from '../run-view.ts';
+import { html, type Html } from '../render/html-escape.ts';
+import { nameOf, type RunView } from './run-view.ts';
 import { card, dataTable, namedNumbers, tableUnder } from '../tables.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 

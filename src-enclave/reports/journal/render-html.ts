@@ -1,7 +1,7 @@
 // Renders a manuscript as one HTML file for reading and printing. It has no scripts, and its figures are inline SVG.
 
-import { html, Html } from '../html-escape.ts';
-import { renderDocument } from '../page.ts';
+import { html, Html } from '../render/html-escape.ts';
+import { renderDocument } from '../render/page.ts';
 import { linesOf, nameOf, type Block, type Manuscript, type Table } from './exhibits.ts';
 
 const css = `

@@ -3,8 +3,8 @@
 
 import { Paragraph, TextRun } from 'docx';
 import { ShapeGroupRun, type IShapeGroupChildOptions } from 'docx/shapes';
-import { printable } from '../html-escape.ts';
-import { fontSize, ink, lineHeight, pathData, widthOf, type Mark, type TextMark } from './drawing.ts';
+import { printable } from '../render/html-escape.ts';
+import { fontSize, ink, lineHeight, pathData, widthOf, type Mark, type TextMark } from '../render/drawing.ts';
 import { nameOf, type Figure } from './exhibits.ts';
 
 const pointsPerPixel = 0.75;

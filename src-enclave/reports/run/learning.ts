@@ -9,9 +9,9 @@ import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
 import { lineChart, type LineSeries, type Point, type ReferenceLine } from '../charts/line.ts';
 import { lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { compareWithLocalOnly } from '../../common/schemas/results/run-finding.ts';
-import { html, nothing, type Html } from '../html-escape.ts';
+import { html, nothing, type Html } from '../render/html-escape.ts';
 import type { EvaluationEvent, EventOf } from '../run-history.ts';
-import { mainTest, measureIn, nameOf, scoreOf, type RunView } from '../run-view.ts';
+import { mainTest, measureIn, nameOf, scoreOf, type RunView } from './run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 

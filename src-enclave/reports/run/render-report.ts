@@ -1,22 +1,22 @@
 // Renders a run's events as one HTML report. This file only arranges the sections on the page.
 
-import type { ResultLanguage } from '../common/i18n/result-numbers.ts';
-import type { RunEvent } from '../common/schemas/results/run-events.ts';
-import { textureDefinitions } from './charts/series-style.ts';
-import { html, type Html } from './html-escape.ts';
-import { renderPage } from './page.ts';
+import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
+import type { RunEvent } from '../../common/schemas/results/run-events.ts';
+import { textureDefinitions } from '../charts/series-style.ts';
+import { html, type Html } from '../render/html-escape.ts';
+import { renderPage } from '../render/page.ts';
 import { viewRun, type RunView } from './run-view.ts';
-import { caseCards, modelsCard } from './sections/cases.ts';
-import { confusionCard } from './sections/confusion.ts';
-import { bytesCard, timelineCard } from './sections/exchange.ts';
-import { comparisonCard, hospitalsCard, labelsCard } from './sections/hospitals.ts';
-import { lossCard, scoreCard } from './sections/learning.ts';
-import { headline, keyFigures, simulatedBanner, titleBlock } from './sections/overview.ts';
-import { privacyCard } from './sections/privacy.ts';
-import { protectionsCard } from './sections/protections.ts';
-import { machineCard, planCard, stagesCard, warningNotes } from './sections/record.ts';
-import { generatedTextCard } from './sections/generation.ts';
-import { cardRow } from './tables.ts';
+import { caseCards, modelsCard } from './cases.ts';
+import { confusionCard } from './confusion.ts';
+import { bytesCard, timelineCard } from './exchange.ts';
+import { comparisonCard, hospitalsCard, labelsCard } from './hospitals.ts';
+import { lossCard, scoreCard } from './learning.ts';
+import { headline, keyFigures, simulatedBanner, titleBlock } from './overview.ts';
+import { privacyCard } from './privacy.ts';
+import { protectionsCard } from './protections.ts';
+import { machineCard, planCard, stagesCard, warningNotes } from './record.ts';
+import { generatedTextCard } from './generation.ts';
+import { cardRow } from '../tables.ts';
 
 const arch = html`<svg class="arch" width="22" height="22" viewBox="0 0 24 24" aria-hidden="true">
   <path

@@ -2,9 +2,9 @@
 
 import { sumBy, sumOf } from '../../common/base/sums.ts';
 import { confusionTable } from '../charts/heatmap.ts';
-import { html, type Html } from '../html-escape.ts';
+import { html, type Html } from '../render/html-escape.ts';
 import type { Confusion } from '../../common/schemas/results/run-events.ts';
-import { mainTest, type RunView } from '../run-view.ts';
+import { mainTest, type RunView } from './run-view.ts';
 import { anyOf } from '../report-messages.ts';
 import { card, dataTable, namedNumbers, scrollable, tableUnder } from '../tables.ts';
 

@@ -1,7 +1,7 @@
 // Draws a flow diagram: a column of stages with the exclusions beside it, and a last row of boxes for the sets that were analysed.
 
-import { figureWidth, ink, line, lineHeight, rectangle, segment, text, wrapped } from './drawing.ts';
-import type { Drawing, Mark } from './drawing.ts';
+import { figureWidth, ink, line, lineHeight, rectangle, segment, text, wrapped } from '../render/drawing.ts';
+import type { Drawing, Mark } from '../render/drawing.ts';
 
 /** A box's first line is its heading. */
 export type FlowBox = readonly string[];

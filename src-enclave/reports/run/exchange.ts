@@ -5,8 +5,8 @@ import { sumBy } from '../../common/base/sums.ts';
 import { stackedBars, type StackedRow } from '../charts/bars.ts';
 import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
-import { html, type Html } from '../html-escape.ts';
-import { bytesOf, sentIn, nameOf, type RunView } from '../run-view.ts';
+import { html, type Html } from '../render/html-escape.ts';
+import { bytesOf, sentIn, nameOf, type RunView } from './run-view.ts';
 import { card, dataTable, legend, namedNumbers, numberColumn, tableUnder, textColumn } from '../tables.ts';
 
 const maxRows = 14;

@@ -4,7 +4,7 @@ import { sumBy } from '../../common/base/sums.ts';
 import { calibrationBinCount, type ExactCurves } from '../../common/schemas/results/exact-curves.ts';
 import type { CaseFigures } from '../../common/schemas/results/metrics.ts';
 import type { Figures } from '../../common/schemas/study/counts.ts';
-import type { Point } from './drawing.ts';
+import type { Point } from '../render/drawing.ts';
 
 export type Curves = {
   /**

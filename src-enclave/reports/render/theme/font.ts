@@ -1,7 +1,7 @@
 // The Inter typeface (SIL Open Font License 1.1, see NOTICE), embedded so that a report looks the same on every computer.
 
 import { readFileSync } from 'node:fs';
-import { assetPath } from '../../common/base/assets.ts';
+import { assetPath } from '../../../common/base/assets.ts';
 
 export function fontFace(): string {
   const data = readFileSync(assetPath('brand', 'inter-latin-wght-normal.woff2')).toString('base64');
