@@ -4,8 +4,8 @@
 import { createReadStream } from 'node:fs';
 import { asFailure, hasCode, type Failure } from '../common/base/failure.ts';
 import { failureFor } from '../common/i18n/failure-messages.ts';
-import { withConfusion } from '../common/schemas/results/case-figures.ts';
 import { runEventSchema, type RunEvent } from '../common/schemas/results/run-events.ts';
+import { eventMigration } from '../migrations/run-events.ts';
 
 /** A confusion matrix of 2,000 classes takes 8 MB, and other events take far less. */
 const maxLineLength = 2 ** 27;
@@ -26,7 +26,7 @@ const withoutLargeMatrix = (event: RunEvent): RunEvent =>
   event.kind === 'evaluation' &&
   event.split === 'validation' &&
   (event.confusion?.labels.length ?? 0) > maxValidationClasses
-    ? { ...event, metrics: withConfusion(event.metrics, event.confusion), confusion: null }
+    ? { ...event, confusion: null }
     : event;
 
 function invalidLine(number: number): Failure {
@@ -64,12 +64,13 @@ export async function readEvents(
   isWanted: (line: string) => boolean = () => true,
 ): Promise<readonly RunEvent[]> {
   const events: RunEvent[] = [];
+  const migrate = eventMigration();
   let number = 0;
   for await (const { line, isComplete } of linesOf(path)) {
     number++;
     if (line.trim() === '' || !isWanted(line)) continue;
     const event = parseLine(line);
-    if (event !== null) events.push(withoutLargeMatrix(event));
+    if (event !== null) events.push(withoutLargeMatrix(migrate(event)));
     else if (isComplete) throw invalidLine(number);
   }
   return events;

@@ -2,7 +2,6 @@
 // each position wins. Step events make up most of a run and are not kept.
 
 import { isDeepStrictEqual } from 'node:util';
-import { withConfusion } from '../common/schemas/results/case-figures.ts';
 import type { Protection, RunEvent, RunPlan, RunResult } from '../common/schemas/results/run-events.ts';
 import { resultOfRun, type ResultModel } from '../common/schemas/results/result-model.ts';
 import type { Participation } from '../common/schemas/results/stage-record.ts';
@@ -61,8 +60,7 @@ export class RunHistory {
         return;
       case 'evaluation': {
         const afterStep = event.setting === 'train' ? this.#step : 0;
-        const metrics = withConfusion(event.metrics, event.confusion);
-        return this.#keep(this.evaluations, placeOf(event, afterStep), { ...event, metrics, afterStep });
+        return this.#keep(this.evaluations, placeOf(event, afterStep), { ...event, afterStep });
       }
       case 'contribution': {
         const ofRound = this.contributions.get(event.round) ?? new Map<string, typeof event>();
@@ -75,7 +73,7 @@ export class RunHistory {
       case 'warning':
         return this.#keep(this.warnings, JSON.stringify([event.code, event.message]), event);
       case 'result':
-        this.result = this.#withConfusions(event);
+        this.result = event;
         if (this.plan !== null) this.participation = this.#participationIn(this.plan);
         this.isResumed ||= event.resumed === true;
         return;
@@ -125,18 +123,6 @@ export class RunHistory {
       hospitals: hospitals === all.length ? all : [...(this.contributions.get(round)?.keys() ?? [])],
     }));
     return participationOfSimulation(plan, rounds, warned.has('linear-stage-abandoned'));
-  }
-
-  /** Adds the confusion-based metrics that the results of older versions lack, using the matrices in their evaluations. */
-  #withConfusions(result: RunResult): RunResult {
-    const pooled = [...this.evaluations.values()].findLast(({ setting }) => setting === 'centralised');
-    const { federated, test, centralised } = result;
-    return {
-      ...result,
-      ...(federated && { federated: withConfusion(federated, this.test?.confusion) }),
-      ...(test && { test: withConfusion(test, this.test?.confusion) }),
-      ...(centralised && { centralised: withConfusion(centralised, pooled?.confusion) }),
-    };
   }
 
   isMeasured(place: Place): boolean {

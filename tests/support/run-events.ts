@@ -1,6 +1,7 @@
 // A made-up event stream with the shape and size of a real run, for tests of the report. Numbers are invented and fixed.
 
 import type { Metrics, RunEvent, RunPlan, RunResult } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { eventMigration } from '../../src-enclave/migrations/run-events.ts';
 
 type StartedEvent = Extract<RunEvent, { kind: 'started' }>;
 
@@ -129,6 +130,9 @@ function besideShared(metrics: Metrics, together: number): Metrics {
   return { ...metrics, besideShared: { onlyThis, onlyShared: onlyThis + shared - own } };
 }
 
+/** Adds the metrics that an evaluator derives from a confusion matrix. */
+const withDerivedMetrics = (events: readonly RunEvent[]): RunEvent[] => events.map(eventMigration());
+
 /** A whole `simulate` run. */
 export function simulateEvents(options: SimulateOptions = {}): RunEvent[] {
   const names = options.hospitals ?? ['Ash', 'Birch', 'Cedar', 'Elm'];
@@ -234,7 +238,7 @@ export function simulateEvents(options: SimulateOptions = {}): RunEvent[] {
     peakMemoryBytes: 912_000_000,
     environment,
   });
-  return events;
+  return withDerivedMetrics(events);
 }
 
 /** A whole `train` run of one model on one computer; with `generation` it has perplexity in place of accuracy. */
@@ -294,7 +298,7 @@ export function trainEvents(task: 'pair' | 'generation' = 'pair'): RunEvent[] {
       environment,
     },
   );
-  return events;
+  return withDerivedMetrics(events);
 }
 
 /** The plan of a stream from this file. */

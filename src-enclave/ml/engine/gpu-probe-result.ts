@@ -39,8 +39,8 @@ export function wantedGpu(): GpuProvider | null {
   return wanted;
 }
 
-/** Earlier releases stored no `tests`. The GPU that they chose stays in use, so that their runs can resume on it. */
-const cacheSchema = z.object({ graphics: gpuProviderSchema.nullable(), tests: z.array(testSchema).optional() });
+const cacheSchema = z.object({ graphics: gpuProviderSchema.nullable(), tests: z.array(testSchema) });
+type Cache = z.output<typeof cacheSchema>;
 
 export const gpuCacheFile = (folder: string): string => join(folder, '.graphics.json');
 
@@ -84,19 +84,20 @@ function gpuFingerprint(): string | null {
   return driver === null ? null : `${system}, ${driver}`;
 }
 
-async function readCache(folder: string): Promise<z.output<typeof cacheSchema> | null> {
+/** Validates only the part that is asked for, so a chosen GPU stays in use, and its runs can resume, even if no tests are stored with it. */
+async function readCache<Part>(folder: string, part: z.ZodType<Part>): Promise<Part | Cache | null> {
   const driver = gpuFingerprint();
   if (driver === null) return { graphics: null, tests: [] };
-  return await readProbeCache(gpuCacheFile(folder), cacheSchema, { driver });
+  return await readProbeCache(gpuCacheFile(folder), part, { driver });
 }
 
 /** Returns the GPU provider to use on this computer, null if there is none, or undefined if the probe has not run yet. */
 export const knownGpu = async (folder: string): Promise<GpuProvider | null | undefined> =>
-  (await readCache(folder))?.graphics;
+  (await readCache(folder, cacheSchema.pick({ graphics: true })))?.graphics;
 
 /** Returns the cached tests, none if no GPU is visible, or undefined if the probe has not run yet. */
 export const knownGpuTests = async (folder: string): Promise<readonly GpuTest[] | undefined> =>
-  (await readCache(folder))?.tests;
+  (await readCache(folder, cacheSchema.pick({ tests: true })))?.tests;
 
 /** Returns the wanted provider if it computed correctly, or else null. */
 export function chosenGpu(tests: readonly GpuTest[]): GpuProvider | null {

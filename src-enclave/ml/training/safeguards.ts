@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { tuningConstants } from '../../common/options/tuning-policy.ts';
 import { epochScoreSchema, type Metrics } from '../../common/schemas/results/metrics.ts';
+import { migrateEarlyStopping, migrateWatch } from '../../migrations/checkpoint.ts';
 import { initialSelection, selectCheckpoint, type SelectionState } from './checkpoint-selection.ts';
 import {
   beginsAgain,
@@ -34,24 +35,23 @@ export const initialSafeguards = (): SafeguardState => ({
   best: null,
 });
 
-/** The state's fields in a journal's header. The defaults are for journals of earlier releases. */
+const watchSchema = z.object({
+  restarts: z.int().nonnegative(),
+  lossSum: z.number(),
+  firstNorm: z.number(),
+  normSum: z.number(),
+  trend: lossTrendSchema.optional(),
+});
+const selectionSchema = z.object({
+  kept: epochScoreSchema.nullable(),
+  evaluationsSinceBest: z.int(),
+  shouldStop: z.boolean(),
+});
+
+/** The state's fields in a journal's header. A training without safeguards, such as a hospital's round, omits them. */
 export const safeguardFields = {
-  watch: z
-    .object({
-      restarts: z.int().nonnegative(),
-      lossSum: z.number(),
-      firstNorm: z.number().default(0),
-      normSum: z.number().default(0),
-      trend: lossTrendSchema.optional(),
-    })
-    .default(initialWatch),
-  earlyStopping: z
-    .object({
-      kept: epochScoreSchema.nullable().default(null),
-      evaluationsSinceBest: z.int(),
-      shouldStop: z.boolean(),
-    })
-    .default(initialSelection),
+  watch: z.preprocess(migrateWatch, watchSchema).default(initialWatch),
+  earlyStopping: z.preprocess(migrateEarlyStopping, selectionSchema).default(initialSelection),
 };
 
 /** Work that follows a step and is journalled with it. It returns whether to continue, to journal first, or to stop. */

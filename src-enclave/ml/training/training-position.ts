@@ -13,7 +13,7 @@ const roundSchema = z.object({
   /** The hashes of the adapter that the round starts from, and of everything that it is trained on. */
   base: hash,
   inputs: hash,
-  /** In split training: the step after which the sum of losses began. Earlier releases omit it, and sum from the first step. */
+  /** In split training: the step after which the sum of losses began. Without it, the sum began at the first step. */
   lossSince: z.int().nonnegative().optional(),
   /** If present, each array has `length` values in files of `pieceLength`, and the entry holds their digests (server-checkpoint.ts). */
   pieces: z.object({ length: z.int().positive(), pieceLength: z.int().positive() }).optional(),

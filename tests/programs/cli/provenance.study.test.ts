@@ -2,6 +2,7 @@
 
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { productVersion } from '../../../src-enclave/common/base/assets.ts';
 import { unpackFiles } from '../../../src-enclave/federation/counts/model-files.ts';
 import { floatTensors, readSafetensorsFile } from '../../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
@@ -58,6 +59,7 @@ describe('a run that starts from an earlier adapter', () => {
         { ...own, run: runOf(site, 'first'), privacy: null },
       ],
       revealsText: [],
+      release: productVersion(),
     });
     expect(site.read('second', 'report.html')).toContain('does not cover what the earlier adapter first');
     expect(site.read('second', 'report.html')).not.toContain('an attacker who has the finished model');

@@ -75,7 +75,7 @@ export function withPositiveLabel<Own extends Pick<Metrics, 'finding'>>(metrics:
   };
 }
 
-/** Fills in the metrics that can be derived from the confusion matrix, because runs from older versions stored only the matrix. */
+/** Adds the metrics that follow from the confusion matrix, unless they are present. */
 export function withConfusion(metrics: Metrics, confusion: Confusion | null | undefined): Metrics {
   if (confusion === null || confusion === undefined || metrics.mostGiven !== undefined) return metrics;
   const { labels, counts } = confusion;

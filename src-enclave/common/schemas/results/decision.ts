@@ -67,7 +67,7 @@ export const decisionSchema = z.object({
       points: z.array(operatingPointSchema).max(100),
       /**
        * The threshold, true positives and false positives on the held-out rows at each whole per cent and at the fitted threshold. They are
-       * tuples because a study sends them with its model. Absent in models from earlier releases.
+       * tuples because a study sends them with its model. Without them, only `points` can be selected.
        */
       steps: z
         .array(z.tuple([probability, count, count]))

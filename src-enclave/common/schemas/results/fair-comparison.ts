@@ -1,5 +1,5 @@
 // A lead in F1 over a model whose threshold flags few or no rows measures that threshold, and not what the model has learned. Such models
-// are compared by AUROC instead, which needs no threshold. This uses only stored metrics, so it applies to earlier runs too.
+// are compared by AUROC instead, which needs no threshold. This uses only stored metrics, so it needs no predictions.
 
 import { aurocInterval } from './auroc.ts';
 import type { CaseFigures, ComparedMeasure, Metrics, Paired, PairedAuroc } from './metrics.ts';
@@ -23,7 +23,7 @@ export function isInflated(paired: Paired, { finding }: Ranked, lowestScore = pa
 
 /**
  * Compares two AUROCs, or returns null if one is unknown.
- * @param paired Earlier releases did not record it. The interval is then unpaired, and so too wide for correlated models.
+ * @param paired If it is absent, the interval is unpaired, and so too wide for correlated models.
  */
 export function leadInAuroc(main: Ranked, other: Ranked, paired?: PairedAuroc): Lead | null {
   if (paired !== undefined) return { measure: 'auroc', ...paired };

@@ -7,7 +7,7 @@ const count = z.number().nonnegative();
 
 /**
  * Counts the words of responses that their inputs do not support, by kind. `answers` counts the responses with any of them. The last four
- * kinds are absent up to release 0.4.0, and if the references do not restate their inputs.
+ * kinds are absent if they were not counted, as when the references do not restate their inputs.
  */
 export const unsupportedCountsSchema = z.object({
   answers: count,

@@ -1,4 +1,4 @@
-// Records which model a training kept. Results and adapters of earlier releases have no such record, and nothing is claimed about them.
+// Records which model a training kept. Nothing is claimed about a result or an adapter that has no such record.
 
 import { z } from 'zod';
 

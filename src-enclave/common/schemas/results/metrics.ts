@@ -1,5 +1,5 @@
 // The schema of a model's evaluation metrics, which hold only counts and scores. Keys may be added but never changed, because scripts and
-// stored runs depend on them.
+// stored runs depend on them. An optional figure that is absent does not apply or was not measured, and nothing is claimed about it.
 
 import { z } from 'zod';
 import { operatingPointSchema, targetSensitivitySchema } from './decision.ts';
@@ -156,10 +156,7 @@ export const metricsSchema = z.object({
   designEffect: designEffect.optional(),
   loss: z.number(),
   accuracy: z.number().optional(),
-  /**
-   * The majority-class baseline: the accuracy or micro-F1 of always predicting these rows' most common label. Absent in runs from older
-   * versions.
-   */
+  /** The majority-class baseline: the accuracy or micro-F1 of always predicting these rows' most common label. */
   commonest: z.number().optional(),
   macroF1: z.number().optional(),
   /** The micro-averaged F1 over all true and predicted labels, if a text can have several. Its interval is a 95% interval. */
@@ -194,7 +191,7 @@ export const metricsSchema = z.object({
   /** The most frequently predicted label, and the number of rows that it was predicted for. */
   mostGiven: z.object({ label: z.string(), examples: count }).optional(),
   finding: caseFiguresSchema.optional(),
-  /** The model that training kept, and why. Only a training's final test has them, and results of earlier releases do not. */
+  /** The model that training kept, and why. Only a training's final test can have them. */
   keptModel: keptModelSchema.optional(),
   fineTuning: fineTuningSchema.optional(),
   keptRound: keptRoundSchema,
@@ -218,7 +215,7 @@ export const metricsSchema = z.object({
   perplexity: z.number().optional(),
   /**
    * For a local-only model: the number of rows on which only this model was right, and on which only the federated model was. In a mean
-   * over hospitals these are means too. `paired` is present unless those counts determine it. Absent in runs from older versions.
+   * over hospitals these are means too. `paired` is present unless those counts determine it.
    */
   besideShared: z
     .object({
@@ -228,11 +225,11 @@ export const metricsSchema = z.object({
       pairedAuroc: pairedAurocSchema.optional(),
       /** In a simulation: the comparison with the test rows weighted by how common their labels are at this hospital. */
       onOwnLabels: pairedSchema.optional(),
-      /** In a mean over hospitals, the lowest `paired.score`. Absent up to release 0.3.0. */
+      /** In a mean over hospitals, the lowest `paired.score`. */
       lowestScore: z.number().optional(),
     })
     .optional(),
-  /** The perplexity of this model and of the initial model on a subset of these rows. Absent in runs from older versions. */
+  /** The perplexity of this model and of the initial model on a subset of these rows. */
   besideUntrained: z.object({ trained: z.number(), untrained: z.number() }).optional(),
   /** The number of responses that were generated and compared with the reference responses. */
   answers: z.int().nonnegative().optional(),
@@ -240,7 +237,7 @@ export const metricsSchema = z.object({
   rouge1Interval: intervalSchema.optional(),
   /** How the responses were generated. It is absent if that was `plain`, and in counts over hospitals. */
   decoding: decodingSchema.optional(),
-  /** Absent up to release 0.4.0, and for plain text. */
+  /** The scores of responses that need no model. Absent for plain text. */
   trivialResponses: trivialResponsesSchema.optional(),
   /** The generation scores of the initial model on the same rows. */
   untrained: writtenScoresSchema.optional(),

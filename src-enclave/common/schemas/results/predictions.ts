@@ -22,9 +22,9 @@ export const textProfileSchema = z.object({
   tokens: z.int().positive(),
   /** The mean random projection of the texts' token sets, in thousandths. */
   words: z.array(z.int()).length(profileDimensions),
-  /** How single training texts vary. Absent in profiles of earlier releases. */
+  /** How single training texts vary. Without it, no single text is judged. */
   spread: z.record(z.enum(['length', 'similarity', 'rarity', 'tokenSize']), spreadSchema).optional(),
-  /** True if a generative model's responses restate their input, as summaries do. Absent up to release 0.4.0. */
+  /** True if a generative model's responses restate their input, as summaries do. Absent if it is unknown. */
   restatesInput: z.boolean().optional(),
 });
 export type TextProfile = z.infer<typeof textProfileSchema>;

@@ -14,7 +14,7 @@ export type PrivacyUnit = z.infer<typeof privacyUnitSchema>;
 const datasetSchema = z.discriminatedUnion('kind', [
   /** The name includes the version, as in `letters@2`. */
   z.object({ kind: z.literal('registered'), name }),
-  /** Releases up to 0.2.0 did not record the sample's file name. */
+  /** Without `file`, it is not known which sample was used. */
   z.object({ kind: z.literal('sample'), file: name.optional() }),
   /** `hospitals` stands for the data of all hospitals in a study. */
   z.object({ kind: z.enum(['file', 'hospitals']) }),
@@ -31,7 +31,7 @@ const trainingSchema = z.object({
   privacy: wantedPrivacySchema.nullable(),
   unit: privacyUnitSchema,
   isTestRun: z.boolean(),
-  /** Absent in adapters of earlier releases, and for the linear extractor. */
+  /** Absent for the linear extractor, and if the outcome is unknown. */
   fineTuning: fineTuningSchema.optional(),
   keptRound: keptRoundSchema,
   /** The parent adapter (`--from`), as plans and terms name it: its name and the beginning of its hash. */
@@ -47,6 +47,8 @@ export const provenanceSchema = z.object({
   lineage: lineageSchema,
   /** The files of the adapter from which words or passages of the training texts may be recovered. */
   revealsText: z.array(name).max(16).readonly(),
+  /** The version of Cloister that saved the adapter, if known. It is not a top-level setting, because readers refuse those they do not know. */
+  release: z.string().max(64).optional(),
 });
 export type Provenance = z.infer<typeof provenanceSchema>;
 

@@ -16,6 +16,7 @@ import { mainMetrics } from './run-finding.ts';
 import type { RunSummary } from './run-record.ts';
 import { participationIn, trainersIn, type Participation } from './stage-record.ts';
 import { decodePlan } from './decode-plan.ts';
+import { unrecordedContributors } from '../../../migrations/office-view.ts';
 
 export type ResultModel = {
   readonly mode: 'central' | DecodedTerms['mode'];
@@ -130,9 +131,7 @@ export function resultOfOffice(terms: StudyTerms, view: OfficeView): ResultModel
   const { completed, fineTuning, keptRound } = view;
   const round = completed.at(-1)?.round ?? 0;
   const participation = view.record && withHospitalNames(terms, participationIn(view.record, round));
-  // Without secure aggregation, earlier releases stored the contributors of each round.
-  const stored = new Set(completed.flatMap(({ contributions }) => contributions.map(({ hospital }) => hospital)));
-  const { hospitals } = withHospitalNames(terms, { hospitals: [...stored] });
+  const { hospitals } = withHospitalNames(terms, { hospitals: unrecordedContributors(view) });
   const trainingRows = trainingRowsIn(terms, view, participation);
   return {
     ...resultOfStudy(terms, round, participation, completed),

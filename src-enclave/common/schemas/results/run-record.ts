@@ -83,7 +83,7 @@ export const runSummarySchema = z.object({
   /** The base model's name. Null until the run is prepared. */
   model: z.string().nullable(),
   dataset: z.string().nullable(),
-  /** The dataset's total number of rows. Null until the run is prepared, and in runs from older versions. */
+  /** The dataset's total number of rows. Null until the run's plan states it. */
   rows: count.nullable().default(null),
   task: taskSchema.nullable(),
   adapter: adapterKindSchema.nullable(),

@@ -109,15 +109,13 @@ export const testRunViewSchema = z.object({
 });
 export type TestRunView = z.infer<typeof testRunViewSchema>;
 
-export const keptTestRunSchema = z.strictObject({
+export const keptTestRunSchema = z.object({
   /** The path of the user's file. Null if the run's folder holds a copy. */
   path: z.string().nullable(),
   fileName: z.string(),
   choice: testRunChoiceSchema,
   /** The fraction of the rows that is held out as the test set. */
   testShare: z.number().min(0.01).max(0.9),
-  /** Only test runs from older versions have this field. It is now stored with the run's other choices. */
-  maxTokens: z.int().exactOptional(),
 });
 export type KeptTestRun = z.infer<typeof keptTestRunSchema>;
 

@@ -71,11 +71,11 @@ const sidecarSchema = z.object({
   words: z.literal(true).optional(),
   /** True if the adapter comes from a simulated federation, which has no real attestation. */
   simulated: z.boolean().optional(),
-  /** The redaction applied to the training texts. Null if none is known; absent if an earlier version saved the adapter. */
+  /** The redaction applied to the training texts. Null if none is known; absent if the adapter does not record it. */
   masking: maskingSchema.nullable().optional(),
   /** True if a split by ratio assigned the rows by hash. `evaluate` needs this to find the same test set. */
   splitsByHash: z.literal(true).optional(),
-  /** Absent for adapters from earlier releases. */
+  /** It may be absent, as in a virtual hospital's copy. `readLineage` returns a lineage for any adapter. */
   provenance: provenanceSchema.optional(),
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
@@ -112,8 +112,8 @@ const storedSidecarSchema = z.union([
 ]);
 
 /**
- * Returns cloister.json for a model that reads statements. The released Python loaders do not check the schema, but each needs `maxTokens`
- * or `window`, so other names make them stop instead of cutting the wrong windows.
+ * Returns cloister.json for a model that reads statements. A Python loader may not check the schema, but each needs `maxTokens`
+ * or `window`, so other names make it stop instead of cutting the wrong windows.
  */
 export function storedForStatements({ maxTokens, window, ...others }: Reading): object {
   return { schema: 3, ...others, maxTextTokens: maxTokens, maxStatementTokens: window };
@@ -124,7 +124,7 @@ function storedSidecar(sidecar: AdapterSidecar, { config, virtualTokens }: Model
   if (sidecar.statements) return storedForStatements(sidecar);
   const { maxTokens, window, ...others } = sidecar;
   const { question, pooling } = others;
-  // The released loaders would omit the question, so here too the limits get other names.
+  // Such a loader would omit the question, so here too the limits get other names.
   if (question !== undefined)
     return { ...others, layers: config.layers, maxTextTokens: maxTokens, maxAskedTokens: window };
   const room = config.maxPositions - virtualTokens;

@@ -131,7 +131,7 @@ export function foldLora(
     tensors,
     fields: { ...trained.fields, ...fields, target_modules: targets, base_model_name_or_path: generalModel },
     sidecar: {
-      // The Python loaders of earlier manuals skip PEFT if this is `head`.
+      // A Python loader may skip PEFT if this is `head`.
       adapter: 'lora',
       ...(adapter === 'head' && { baseModel: generalModel }),
       baseModelSha256: builtInHash(generalModel),

@@ -1,5 +1,5 @@
-// Decides the `schema` of cloister.json. A release must apply an adapter as its author's release does, or refuse it. Releases up to 0.4.0
-// ignore unknown settings, so only a higher schema makes them refuse: 0.2.0 reads schema 1, 0.3.0 up to 2, and 0.4.0 up to 3.
+// Decides the `schema` of cloister.json. A reader must apply an adapter as its author does, or refuse it. Not every reader refuses an unknown
+// setting, so a setting that affects results also raises the schema (docs/reference/adapter-format.md).
 
 import type { WordHead } from '../heads/word-head.ts';
 import { schemaFor } from './word-file.ts';

@@ -23,18 +23,18 @@ import { columnsOf, type Form } from '../../../common/schemas/tasks/fields/form.
 export const wordFileName = 'word_head.safetensors';
 
 const charPrefix = 'char_';
-/** The loaders of earlier manuals know only the names that existed then. With a new name they stop, instead of miscounting the terms. */
+/** Each way of counting has its own name, so that a loader which does not know it stops instead of miscounting the terms. */
 const biasName = (counting: Counting | undefined, isSalted: boolean | undefined): string =>
   `${isSalted ? 'salted_' : ''}${counting ? `${counting}_` : ''}bias`;
 
-/** A word head without character n-grams was made by an earlier release, which counted pairs of words instead. */
+/** A word head without character n-grams counts pairs of words instead. */
 export const hasWordPairs = (folder: string): boolean =>
   !readSafetensorsFile(join(folder, wordFileName)).tensors.has(`${charPrefix}terms`);
 
 /** A Markdown warning about what a word head with word pairs can reveal. */
 export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they are associated with. Train the model again before you share it.`;
 
-/** A Markdown warning about a word head of release 0.2.0, whose minimum number of people did not apply to each label. */
+/** A Markdown warning about a word head of schema 1, whose minimum number of people did not apply to each label. */
 export const rareLabelStatement = `**\`${wordFileName}\` was made with the recipe of release 0.2.0. If a label belongs to few patients, its weights can list the words of their letters.** Train the model again before you share it.`;
 
 /** Returns the number of columns of a task's word head. */
@@ -65,7 +65,7 @@ export function wordTensors(head: WordHead): NamedTensors {
   ]);
 }
 
-/** Returns the lowest schema of cloister.json that the releases which would apply this word head differently refuse. */
+/** Returns the lowest schema of cloister.json that is refused by the readers which would apply this word head differently. */
 export function schemaFor({ counting, isSalted, profile, usualAssertions, readsStatements }: WordHead): 1 | 2 | 3 {
   if (isSalted ?? readsStatements) return 3;
   return (counting ?? profile ?? usualAssertions) === undefined ? 1 : 2;

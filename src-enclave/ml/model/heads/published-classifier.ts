@@ -98,7 +98,7 @@ function hasPooler({ config, weights }: Checkpoint): boolean {
  */
 export type PoolingChoice = { readonly pooling: SentencePooling | null; readonly readsMean: boolean };
 
-/** Returns the pooling of an encoder that declares none. Runs of the first release (`readsMean` false) use any pooler that exists. */
+/** Returns the pooling of an encoder that declares none. Without `readsMean`, any pooler that exists is used. */
 export function defaultPooling(checkpoint: Checkpoint, readsMean: boolean): 'pooler' | 'mean' {
   return hasPooler(checkpoint) && !(readsMean && prefersMeanPooling(checkpoint)) ? 'pooler' : 'mean';
 }

@@ -1,6 +1,6 @@
 // A linear classifier over the TF-IDF of hashed words and character n-grams (sublinear, smoothed and L2-normalised, as in scikit-learn's
 // TfidfVectorizer). Its logits are added to the model's. No term of a newly trained head spans two words, so its terms cannot be chained
-// into sentences; heads from earlier releases do contain word pairs.
+// into sentences; a head without `chars` does contain word pairs.
 
 import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../../common/base/expect.ts';
@@ -56,15 +56,15 @@ export type ReviewProfile = {
 
 export type WordHead = TermWeights & {
   readonly bias: Float32Array;
-  /** Null in adapters of earlier releases, whose `terms` hold pairs of words as well as words. */
+  /** Null in a head whose `terms` hold pairs of words as well as words. */
   readonly chars: TermWeights | null;
-  /** Absent for the baseline and for the heads of earlier releases, which count plainly and have weights for all terms. */
+  /** Absent for the baseline and for heads that count plainly and have weights for all terms. */
   readonly counting?: Counting;
-  /** True if terms are hashed with salts. The heads of release 0.3.0 and earlier, and linear extractors, have none. */
+  /** True if terms are hashed with salts. Those of a linear extractor never are. */
   readonly isSalted?: true;
   /** For a pair, the weights of `overlapOf`, with the shape [overlapWidth, classes]. */
   readonly overlap?: Float32Array;
-  /** Only linear extractors have it, except those of release 0.2.0. */
+  /** Only a linear extractor can have it. Without it, no value is marked as unfamiliar. */
   readonly profile?: ReviewProfile;
   /** Present with `profile`. It has the bits of the usual assertions of each value (training/fields/usual-assertions.ts). */
   readonly usualAssertions?: Float32Array;
@@ -107,7 +107,7 @@ function counted(hashes: Iterable<number>, counts = new Map<number, number>(), t
   return counts;
 }
 
-/** Counts words and pairs of neighbouring words, which are the terms of adapters from earlier releases. */
+/** Counts words and pairs of neighbouring words, which are the terms of a head without character n-grams. */
 export function termCounts(words: Uint32Array): ReadonlyMap<number, number> {
   return counted(
     Array.from(words).flatMap((word, place) => (place === 0 ? word : [word, 31 * (words[place - 1] ?? 0) + word + 1])),

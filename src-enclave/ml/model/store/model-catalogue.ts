@@ -11,7 +11,7 @@ export type ModelSummary = {
   readonly name: string;
   readonly modelType: string;
   readonly parameters: number;
-  /** Null for a model that an older version of Cloister added. */
+  /** Null if the model's manifest does not state it. */
   readonly layers: number | null;
   /** The storage format of the weights, e.g. `fp32`, `int8 rows` or `Q4_1`. */
   readonly weights: string;

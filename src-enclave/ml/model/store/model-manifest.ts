@@ -4,6 +4,7 @@
 import { z } from 'zod';
 
 import { isPoolingFile } from '../../../common/base/pooling-files.ts';
+import { migrateManifest } from '../../../migrations/model-manifest.ts';
 
 export const MANIFEST = 'manifest.json';
 
@@ -26,13 +27,14 @@ export const manifestSchema = z.object({
   kind: z.enum(['folder', 'gguf']),
   modelType: z.string(),
   parameters: z.int(),
-  /** Null in manifests that an older version wrote. */
-  layers: z.int().positive().nullable().default(null),
+  layers: z.int().positive().nullable(),
   weightFormat: z.string(),
   /** The base name of the file or folder that the model came from. */
   source: z.string(),
   origin: originSchema.exactOptional(),
   addedAt: z.string(),
+  /** The version of Cloister that added the model, or null if it is unknown. */
+  release: z.string().nullable(),
   files: z.array(z.object({ name: fileNameSchema, bytes: z.int(), sha256: z.string().length(64) })).min(1),
 });
 
@@ -41,7 +43,7 @@ export type StoredModel = z.infer<typeof manifestSchema>;
 /** Returns null if the text is not a valid manifest. */
 export function parseManifest(text: string): StoredModel | null {
   try {
-    return manifestSchema.safeParse(JSON.parse(text)).data ?? null;
+    return manifestSchema.safeParse(migrateManifest(JSON.parse(text))).data ?? null;
   } catch {
     return null;
   }

@@ -6,6 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 
+import { productVersion } from '../../../common/base/assets.ts';
 import { syncFolder } from '../../../common/base/atomic-file.ts';
 import { expectRoom, freeDiskBytes, type FreeBytes } from '../../../common/base/disk-space.ts';
 import { asFailure, throwIfCancelled, type Failure } from '../../../common/base/failure.ts';
@@ -234,6 +235,7 @@ async function importModel(
       name,
       ...(origin === undefined ? {} : { origin }),
       addedAt,
+      release: productVersion(),
       files,
     });
     await writeFile(join(temporary, MANIFEST), `${JSON.stringify(manifest, null, 2)}\n`, { flush: true });

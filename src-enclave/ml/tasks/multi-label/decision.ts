@@ -18,7 +18,7 @@ type Point = { readonly x: Two; readonly isCase: boolean; readonly rows: number 
 type Add = (total: number, value: number, rows: number) => number;
 
 /**
- * Up to this many rows × labels, every row is added by itself, which rounds as earlier releases did, so a resumed study publishes the same
+ * Up to this many rows × labels, every row is added by itself, and that rounding must stay, so that a resumed study publishes the same
  * bits. Beyond it, time and memory depend only on the number of bins.
  */
 const maxSingleScores = 2 ** 23;
@@ -130,7 +130,7 @@ export function fitHistograms(histograms: readonly Histogram[]): Decision | null
     const logits = scores.map(({ x, isCase, rows }) => ({ score: times * x[0] + plus, isCase, rows }));
     return { scale: times * ofLogit, shift: times * ofPrior * (prior[label] ?? 0) + plus, logits };
   });
-  // A model with few labels keeps the probabilities that the loading scripts of earlier releases compute.
+  // A model with few labels gets no curve, so a loading script that does not know curves computes the same probabilities.
   const curve = histograms.length > maxDenseLabels ? fitCurve(calibrated.flatMap(({ logits }) => logits)) : undefined;
   const [calibrate, inverse] = [alongCurve(curve), curve?.map(([x, y]): [number, number] => [y, x])];
   const thresholds = thresholdsOf(

@@ -15,7 +15,7 @@ const lineEnd = String.raw`(?<![:,?][ \r]{0,9})\n(?! *\p{Ll})|(?<![:,?][ \r]{0,9
 const sentenceEnd = new RegExp(`${fullStop}|${questionMark}|${lineEnd}`, 'gu');
 const listHeading = /(?:^|\n)([^\n]{1,40}:)\s*\n(?:[ \t]*[-*•–][^\n]*\n)+[ \t]*[-*•–][^\n]*$/;
 
-/** Finds the sentence by the rules of release 0.3.0. New extractors use the reader of notes (../fields/layout.ts). */
+/** Finds the sentence by its punctuation and line ends, for an extractor without `readsStatements` (../fields/layout.ts). */
 export function sentenceAround(text: string, { start, end }: TextRange): MarkedSentence {
   const from = Math.max(0, start - maxSentenceReach);
   const ends = Array.from(

@@ -42,8 +42,7 @@ type Chosen = {
 };
 
 /**
- * Returns the recipe's DP-SGD schedule if it has one. Otherwise it is derived from the batch size, which happens if the user set that or an
- * earlier release started the run.
+ * Returns the recipe's DP-SGD schedule if it has one. Otherwise it is derived from the batch size, as when the user set that.
  */
 export function scheduleOf(
   { dpSgd, batch, epochs, hasSmallerBatches }: Chosen,

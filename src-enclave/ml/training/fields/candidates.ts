@@ -191,7 +191,7 @@ const negationAfter = /^(?:no|none|negative?|absent|denied|excluded|ruled|nein|n
 
 /**
  * True if a negation cue is near the token in its sentence, as in NegEx (Chapman et al. 2001). It serves the words that the assertion
- * model has not judged, other languages, and extractors of release 0.2.0, which were fitted with exactly these lists.
+ * model has not judged, other languages, and extractors without assertions, which were fitted with exactly these lists.
  */
 export function isNegated(tokens: readonly Token[], at: number): boolean {
   const has = (cue: RegExp, from: number, to: number): boolean =>

@@ -58,7 +58,7 @@ function objectionTo(
   return { review, assertion, isMisplaced: isClear && (review === 'person' || review === 'time') };
 }
 
-/** Returns a function that fills the form from a letter. Extractors of release 0.2.0 were fitted without assertions, and use none. */
+/** Returns a function that fills the form from a letter. An extractor that was fitted without assertions uses none. */
 export function formFiller(
   form: Form,
   head: WordHead | null,

@@ -1,5 +1,5 @@
-// Tells the linear extractor where a letter's sentences are. New extractors use the reader of notes, as classifiers do. Those of release
-// 0.3.0 and earlier keep the rules that they were fitted with, in which every line break ends a sentence.
+// Tells the linear extractor where a letter's sentences are. One with `readsStatements` uses the reader of notes, as classifiers do.
+// Any other keeps the rules that it was fitted with, in which every line break ends a sentence.
 
 import { statementsOf, type Statement } from '../../../common/notes/statements.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';

@@ -107,7 +107,7 @@ export class Letter {
   readonly layout: Layout;
   readonly text: string;
   readonly tokens: readonly Token[];
-  /** See ./context.ts. If this is null, the letter offers the candidates that extractors of release 0.2.0 were fitted on. */
+  /** See ./context.ts. If this is null, the letter offers the candidates that extractors without assertions were fitted on. */
   readonly assertions: WordAssertions | null;
   #numbers: readonly Placed<NumberMention>[] | undefined;
   #dates: readonly Placed<DateMention>[] | undefined;

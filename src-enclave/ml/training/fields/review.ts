@@ -52,7 +52,7 @@ export class FieldReview {
   /** The lowest and the highest usual size, and the bits of the checks that apply. */
   readonly #settings: readonly number[];
 
-  /** Without a profile, as in a generative extractor or one of release 0.2.0, nothing is unfamiliar. */
+  /** Without a profile, as in a generative extractor, nothing is unfamiliar. */
   constructor(field: Field, at: number, head: Profiled | null, siblings: readonly FieldReview[] = []) {
     const { terms, profile } = head ?? {};
     const fields = (profile?.fields.length ?? 0) / profileWidth;

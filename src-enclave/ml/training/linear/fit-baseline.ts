@@ -25,7 +25,7 @@ type Task = Pick<Evaluator, 'labels' | 'fitHistograms'> &
 export const wordPartsOf = (task: Task): readonly LinearPart[] =>
   task.isPair && hasOptionalParts(task) ? ['words', 'chars', 'overlap'] : ['words', 'chars'];
 
-/** Earlier recipes, and those for many labels, have no candidates and keep plain TF-IDF. */
+/** A recipe without optional parts, such as that for many labels, has no candidates and keeps plain TF-IDF. */
 const candidatesOf = (task: Task): readonly (readonly LinearPart[])[] =>
   hasOptionalParts(task) ? [['baseline'], wordPartsOf(task)] : [];
 

@@ -50,6 +50,7 @@ async function saveRound(
     .parse(JSON.parse(await readFile(join(study, sidecarFile), 'utf8')));
   const { provenance: first } = sidecar;
   const provenance = first && {
+    ...first,
     lineage: withFineTuning(first.lineage, fineTuning, keptRound),
     revealsText: [...first.revealsText, ...(words ? [wordFileName] : [])],
   };

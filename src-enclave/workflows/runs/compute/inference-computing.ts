@@ -17,8 +17,7 @@ async function wasTestedInInt8(adapter: string): Promise<boolean> {
 }
 
 /**
- * Works like `computingFor`, except that `auto` selects int8 only for an encoder whose run calibrated and tested it in int8, as runs
- * did up to 0.3.0.
+ * Works like `computingFor`, except that `auto` selects int8 only for an encoder whose run calibrated and tested it in int8.
  * @throws Failure engine-failed, option-invalid.
  */
 export async function inferenceComputing(

@@ -189,7 +189,7 @@ export function crossValidated(
   };
   const judgement = judge('model', logits, asPooled);
   const metrics = besideWords(judgement, judge('words'), { test, evaluator });
-  // Folds that an earlier release journalled have no logits of the linear stage.
+  // The linear stage is compared only if every fold has its logits.
   const linear = rowsOf('linear');
   const compared =
     linear.length === test.length

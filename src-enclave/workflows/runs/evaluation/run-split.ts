@@ -2,7 +2,6 @@
 // other split would put training rows into the test set. Any other file is evaluated whole.
 
 import { basename } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { sha256OfSource } from '../../../data/readers/source-digest.ts';
@@ -15,6 +14,7 @@ import { consentOptions } from '../../../common/options/table.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
+import { resemblesRunSplit } from '../../../migrations/run-split.ts';
 import { readRunOptions, readRunPlan } from '../folder/run-folder.ts';
 import type { RunWarning } from '../plan/run-warnings.ts';
 import { folderAround } from '../provenance/read-lineage.ts';
@@ -80,15 +80,8 @@ function withSplitOf({ saved }: Run, options: EvaluateOptions): EvaluateOptions 
 
 function hasSplitOf({ data, saved }: Run, { examples, drawnSplitSha256 }: TaskDataset, used: Values): boolean {
   if (saved['splitSha256'] !== undefined) return saved['splitSha256'] === (drawnSplitSha256 ?? splitSha256(examples));
-  // Runs of earlier releases have no fingerprint of their split.
-  const names = [...splitOptions, 'text', 'pair', 'label', 'answer'].filter(
-    (name) => name in saved && used[name] !== null,
-  );
-  return (
-    data.train === examples.train.length &&
-    data.test === examples.test.length &&
-    (used['data'] === null || names.every((name) => isDeepStrictEqual(saved[name], used[name])))
-  );
+  const sizes = { train: examples.train.length, test: examples.test.length };
+  return resemblesRunSplit({ sizes: data, options: saved }, { sizes, options: used }, splitOptions);
 }
 
 async function isFileOf({ data, saved }: Run, { data: path, sheet }: EvaluateOptions): Promise<boolean> {

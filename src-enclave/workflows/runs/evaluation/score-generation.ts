@@ -55,8 +55,8 @@ export async function textsToAnswer(
   if (definition.head.kind !== 'languageModel' || reading.form || count === 0) return [];
   const test = evenlySpread(examples, count);
   const chosen = { ...dataset, examples: { train: [], validation: [], test } };
-  // An adapter that was trained without the `whole` setting, as in earlier releases, keeps the token limit that it was trained with. Others
-  // accept prompts as long as the model allows.
+  // An adapter that was trained without the `whole` setting keeps the token limit that it was trained with. Others accept
+  // prompts as long as the model allows.
   const maxTokens = Math.max(reading.maxTokens, reading.whole ? maxPromptTokens(definition) : 0);
   const whole = { ...readingOf(reading), maxTokens };
   const { texts } = (await encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, whole)).test;

@@ -1,6 +1,7 @@
 // Saves a run's adapter as a folder in PEFT's layout. This is the final adapter, or that of the last completed round if the run is
 // unfinished.
 
+import { productVersion } from '../../../common/base/assets.ts';
 import { flatParameters, viewParameters } from '../../../ml/engine/parameter-layout.ts';
 import { saveAdapter } from '../../../ml/model/adapters/adapter-files.ts';
 import { hasEmbeddings, provenanceOf } from '../../../ml/model/adapters/revealing-files.ts';
@@ -120,7 +121,7 @@ export async function saveTrainedAdapter(
       masking: masking ?? null,
       ...(splitsByHash && { splitsByHash }),
       ...(isSimulated ? { simulated: true } : {}),
-      ...(lineage && { provenance: provenanceOf(lineage, contents) }),
+      ...(lineage && { provenance: { ...provenanceOf(lineage, contents), release: productVersion() } }),
     },
   });
 }

@@ -13,6 +13,7 @@ import type { Permission } from '../../../common/schemas/datasets/records.ts';
 import { datasetAccess, findDataset } from '../../../data/registry/dataset-access.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import { permissionFor } from '../../../data/registry/permission.ts';
+import { adapterFacts } from '../release/adapter-facts.ts';
 import { readLineage } from './read-lineage.ts';
 import { skippedRows } from '../../../data/registry/consent/run-rows.ts';
 
@@ -94,12 +95,9 @@ export async function keepTestRun(data: HospitalData, kept: KeptRun, nowMs: () =
       const planned = jsonSchema.parse(plan['data']);
       return { ...plan, data: { ...planned, fields: { ...jsonSchema.parse(planned['fields']), study } } };
     });
-    await amendJson(join(folder, 'adapter', 'cloister.json'), (sidecar) => {
-      // An adapter from an earlier release has no provenance record. Its lineage is rebuilt from the options.
-      const provenance = jsonSchema.safeParse(sidecar['provenance']).data;
-      const lineage = [{ ...own, isTestRun: false }, ...parents];
-      return { ...sidecar, provenance: provenance && { ...provenance, lineage } };
-    });
+    const adapter = join(folder, 'adapter');
+    const { provenance } = adapterFacts(adapter, [{ ...own, isTestRun: false }, ...parents]);
+    await amendJson(join(adapter, 'cloister.json'), (sidecar) => ({ ...sidecar, provenance }));
   };
   await whileDoing('saving the model', amend(), 'try again');
 }

@@ -15,7 +15,7 @@ export async function keepParentLineage(study: string, parents: Lineage): Promis
   await writeFileAtomically(join(study, fileName), `${JSON.stringify(parents, null, 2)}\n`);
 }
 
-/** Returns the lineage of a study's model. The parent is marked as unknown if an earlier release created the study. */
+/** Returns the lineage of a study's model. The parent is marked as unknown if the folder does not hold its lineage. */
 export async function officeLineage(study: string, terms: StudyTerms): Promise<Lineage> {
   const parents = lineageSchema.safeParse(jsonOrNull((await readTextIfThere(join(study, fileName))) ?? ''));
   return withParents(trainingOfStudy(terms, null), parents.data ?? null);

@@ -1,5 +1,5 @@
-// Reads the lineage of a stored adapter. An adapter of an earlier release has no provenance record: its lineage is then rebuilt from the
-// run or study folder around it, and whatever that does not show is marked as unknown.
+// Reads the lineage of a stored adapter or run. Without a provenance record, as for an unfinished run or a virtual hospital's copy, it is
+// derived from the run's folder, and whatever that does not show is marked as unknown.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -12,14 +12,10 @@ import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { withoutPlaceholder } from '../../../ml/model/adapters/head-only.ts';
 import { weightsFileName } from '../../../ml/model/adapters/revealing-files.ts';
 import { floatTensors, readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
-import {
-  parentHashOf,
-  unknownTraining,
-  withParents,
-  type Lineage,
-} from '../../../common/schemas/results/provenance.ts';
+import { parentHashOf, withParents, type Lineage } from '../../../common/schemas/results/provenance.ts';
 import { planSchema } from '../../../common/schemas/results/run-events.ts';
 import { testRunStudy } from '../../../common/schemas/results/test-run.ts';
+import { unrecordedLineage } from '../../../migrations/adapter.ts';
 import { linearFolder } from '../folder/run-adapter.ts';
 import { appFiles } from '../folder/run-folder.ts';
 import { runNameFile } from '../study-permit.ts';
@@ -69,10 +65,7 @@ export function storedAdapterHash(adapter: string): string {
   return adapterHash(withoutPlaceholder(trained) ?? trained);
 }
 
-/**
- * Returns the lineage of a parent for which an earlier release stored only a path. Returns null unless the adapter at that path still has
- * the parent's hash.
- */
+/** Returns the lineage of the parent at the path in a run's options, or null unless the adapter there still has the parent's hash. */
 function parentAt(path: string, from: string | undefined, visited: readonly string[]): Lineage | null {
   const [adapter, hash] = [resolve(adapterFolder(path)), parentHashOf(from)];
   try {
@@ -83,8 +76,8 @@ function parentAt(path: string, from: string | undefined, visited: readonly stri
   }
 }
 
-/** Rebuilds the lineage from the plan and options of a run. Returns null if the folder holds no run. */
-export function lineageOfRunFolder(run: string, visited: readonly string[] = []): Lineage | null {
+/** Derives the lineage from the plan and options of a run. Returns null if the folder holds no run. */
+function lineageOfRunFolder(run: string, visited: readonly string[]): Lineage | null {
   const [plan, options] = [planSchema.safeParse(jsonIn(run, 'plan.json')).data, storedRunOptions(run)];
   if (plan === undefined || options === null) return null;
   const training = trainingOfRun(plan, {
@@ -98,15 +91,11 @@ export function lineageOfRunFolder(run: string, visited: readonly string[] = [])
 
 function lineageAt(adapter: string, visited: readonly string[], fallback?: Lineage): Lineage {
   const around = folderAround(adapter);
-  const unknown = (): Lineage => {
-    const run = textIn(around, runNameFile)?.trim();
-    return [{ ...unknownTraining, ...(run && { run }) }];
-  };
   const [own, ...parents] =
     readSidecar(adapter)?.provenance?.lineage ??
     lineageOfRunFolder(around, [...visited, adapter]) ??
     fallback ??
-    unknown();
+    unrecordedLineage(textIn(around, runNameFile)?.trim());
   return [{ ...own, isTestRun: own.isTestRun || isMarkedAsTestRun(around) }, ...parents];
 }
 

@@ -5,7 +5,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { modelFileNames } from '../../../federation/counts/model-files.ts';
 import { readSidecar, type AdapterSidecar } from '../../../ml/model/adapters/adapter-files.ts';
-import { needsEntityScript } from '../../../ml/model/heads/window-head.ts';
 import {
   hasEmbeddings,
   provenanceOf,
@@ -17,12 +16,13 @@ import { hasWordPairs, wordFileName } from '../../../ml/model/adapters/word-file
 import { readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
 import { guaranteeOf, type Lineage, type Provenance } from '../../../common/schemas/results/provenance.ts';
 import { isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { migrateAdapterFiles } from '../../../migrations/adapter.ts';
 import { profileFileName } from '../predict/text-profile.ts';
 
 export type AdapterFacts = AdapterContents & {
   readonly provenance: Provenance;
   readonly sidecar: AdapterSidecar | null;
-  /** True if the word-count head comes from an earlier release and lists pairs of words. */
+  /** True if the word-count head lists pairs of words. */
   readonly hasWordPairs: boolean;
   /** The files that were computed from rows without differential privacy, regardless of how the weights were trained. */
   readonly filesWithoutNoise: readonly string[];
@@ -45,7 +45,7 @@ export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = f
   };
   return {
     ...contents,
-    provenance: provenanceOf(lineage, contents),
+    provenance: { ...sidecar?.provenance, ...provenanceOf(lineage, contents) },
     sidecar,
     hasWordPairs: contents.hasWords && hasWordPairs(folder),
     filesWithoutNoise,
@@ -56,7 +56,7 @@ export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = f
 export const listsWords = (facts: AdapterFacts): boolean =>
   facts.hasWords || (facts.hasEmbeddings && guaranteeOf(facts.provenance.lineage) === null);
 
-/** Reads an adapter's files for distribution. For an adapter of an earlier release, the rebuilt provenance record is added. */
+/** Reads an adapter's files for distribution. They always include its provenance record. */
 export function filesToPassOn(
   folder: string,
   { provenance, sidecar, filesWithoutNoise }: AdapterFacts,
@@ -64,15 +64,6 @@ export function filesToPassOn(
   const names = [...new Set([...modelFileNames, ...filesWithoutNoise])].filter((name) =>
     existsSync(join(folder, name)),
   );
-  const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(folder, name))]));
-  const update = (name: string, fields: object): void => {
-    const stored = files.get(name);
-    if (stored === undefined) return;
-    const updated: unknown = Object.assign({}, JSON.parse(stored.toString('utf8')), fields);
-    files.set(name, Buffer.from(`${JSON.stringify(updated, null, 2)}\n`));
-  };
-  // Earlier releases wrote neither of these.
-  if (sidecar?.provenance === undefined) update('cloister.json', { provenance });
-  if (sidecar?.tagger !== undefined) update('adapter_config.json', { task_type: needsEntityScript });
-  return files;
+  const files = new Map(names.map((name) => [name, readFileSync(join(folder, name))]));
+  return migrateAdapterFiles(files, sidecar, provenance);
 }

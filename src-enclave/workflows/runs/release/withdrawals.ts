@@ -47,8 +47,8 @@ export type LocalRecords = {
 
 /**
  * Returns the certificates that list an adapter or one of its ancestors as having learned from withdrawn data. A certificate lists runs
- * by name and their adapters by hash. The hash is used only where the record names no run, as
- * for an adapter of an earlier release: a retrained adapter has the same hash if the withdrawn rows were all test rows.
+ * by name and their adapters by hash. The hash is used only where the lineage names no run, because a retrained adapter has the same hash
+ * if the withdrawn rows were all test rows.
  */
 export function certificatesConcerning(
   adapter: string,

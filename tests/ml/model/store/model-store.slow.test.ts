@@ -1,6 +1,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { productVersion } from '../../../../src-enclave/common/base/assets.ts';
 
 import { openCheckpoint } from '../../../../src-enclave/ml/model/checkpoint.ts';
 import {
@@ -170,6 +171,14 @@ describe('adding a model', () => {
     );
     expect(readdirSync(source)).toEqual(before);
     expect(readdirSync(root)).toEqual(['a']);
+  });
+
+  it('records its release, and reads a manifest that has neither that nor the layers', async () => {
+    const { root, store } = makeStore();
+    const { release, layers: _layers, ...stored } = await store.add(embeddedPath, { name: 'a', addedAt });
+    expect(release).toBe(productVersion());
+    writeFileSync(join(root, 'a', 'manifest.json'), JSON.stringify(stored));
+    expect(await store.info('a')).toEqual({ ...stored, release: null, layers: null });
   });
 
   it('reads manifests from before there were hubs', async () => {
