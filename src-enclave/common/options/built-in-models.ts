@@ -1,6 +1,6 @@
 // Names the built-in encoders and chooses between them (docs/decisions/0028-the-clinical-encoder-is-a-lora.md).
 
-import { hasFields, hasOffsets, hasPair, isGenerative, type Task } from '../schemas/tasks/index.ts';
+import { type Task, classifiesOneText } from '../schemas/tasks/index.ts';
 
 export const generalModel = 'minilm-med';
 /** The default classifier of release 0.3.0, which was taught on short sentences. */
@@ -31,9 +31,8 @@ type ScriptFlags = { readonly adapter?: unknown; readonly dora?: unknown; readon
  * @param flags The flags of a command or library call, whose script may expect an adapter for the general encoder. The app passes none.
  */
 export function defaultModel(task: Task, { adapter = 'lora', dora, flower }: ScriptFlags = {}): string {
-  const isClassifier = !(isGenerative(task) || hasPair(task) || hasOffsets(task) || hasFields(task));
   const canFold = (adapter === 'lora' && dora !== true) || adapter === 'head';
-  return isClassifier && canFold && flower === undefined ? notesModel : generalModel;
+  return classifiesOneText(task) && canFold && flower === undefined ? notesModel : generalModel;
 }
 
 /** Returns true if a classifier is trained on a distilled encoder, which has defaults of its own. @param model A name or a path. */

@@ -2,7 +2,7 @@
 // number of rows.
 
 import type { AdapterKind, Task } from '../schemas/results/run-events.ts';
-import { isGenerative, specOf, supports } from '../schemas/tasks/index.ts';
+import { specOf, supports } from '../schemas/tasks/index.ts';
 import { isClinicalClassifier } from './built-in-models.ts';
 import { adapterOptions } from './table.ts';
 import { currentTuningPolicy, taskDefaults, type RecordedPolicy, tuningConstants } from './tuning-policy.ts';
@@ -51,10 +51,10 @@ export function defaultTargets(
   otherwise: Targets = adapterOptions.targets.default,
   isSplit = false,
 ): Targets {
-  const { targets } = specOf(task).defaults;
+  const { targets, targetsIfCheap = otherwise } = specOf(task).defaults;
   if (targets !== undefined) return targets;
   if (hasSpf) return ['o'];
-  return isSplit && isGenerative(task) ? 'all' : otherwise;
+  return isSplit ? targetsIfCheap : otherwise;
 }
 
 /** A user who gives one of these options has chosen an adapter. */

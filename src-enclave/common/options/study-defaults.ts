@@ -1,8 +1,8 @@
 // The one table of defaults for studies and simulations, in the app and on the command line. Each default applies wherever the table of
 // combinations allows it, unless the user declines it. Stored terms and runs never depend on this table.
 
-import { acceptsDescriptions, labelsWholeTexts, minPeopleNeeded, type NoisyRun } from '../schemas/dp/noise-costs.ts';
-import { hasLabelSets } from '../schemas/tasks/index.ts';
+import { acceptsDescriptions, minPeopleNeeded, type NoisyRun } from '../schemas/dp/noise-costs.ts';
+import { hasLabelSets, labelsWholeTexts } from '../schemas/tasks/index.ts';
 import { defaultAggregation, minHospitalsInSum, type AggregationRule } from '../wire/aggregation-rule.ts';
 import { minRowsInSum } from '../wire/masked-steps.ts';
 import { reasonText, refusalsOf } from './combinations/refusals.ts';

@@ -5,15 +5,7 @@
 import { failureFor, notesPhrase, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
 import { numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { isDoubt } from '../../common/schemas/datasets/plausibility.ts';
-import {
-  hasFields,
-  hasLabelSets,
-  hasTarget,
-  specOf,
-  isGenerative,
-  responds,
-  type Task,
-} from '../../common/schemas/tasks/index.ts';
+import { hasFields, hasLabelSets, specOf, responds, type Task } from '../../common/schemas/tasks/index.ts';
 import type { WordCuts } from '../../common/schemas/tasks/spans/span-cell.ts';
 import { type NoteCode, noteOf, type CodedNote, type DataNote } from '../../common/i18n/note-messages.ts';
 import { ignoredFieldTest } from './ignored-fields.ts';
@@ -199,7 +191,7 @@ export class PlausibilityCheck {
     // A text may be a series of codes, unless entities are to be found in it.
     const unexplained = specOf(this.#task).target.kind === 'spans' ? count : count - series;
     // A prompt may be a calculation or a series of values, but not just an ID.
-    const suspect = isGenerative(this.#task) && hasTarget(this.#task) ? single : unexplained;
+    const suspect = responds(this.#task) ? single : unexplained;
     return [finding('texts-numbers', suspect >= nearlyAll * rows, { count, rows })];
   }
 

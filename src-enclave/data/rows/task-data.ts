@@ -13,7 +13,14 @@ import { splitByHash } from './by-hash.ts';
 import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import type { RowTarget, TargetSpec } from '../../common/schemas/tasks/spec.ts';
-import { hasLabelSets, hasPair, responds, hasTarget, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
+import {
+  hasLabelSets,
+  hasPair,
+  responds,
+  isGenerative,
+  specOf,
+  targetColumnOf,
+} from '../../common/schemas/tasks/index.ts';
 import { RowStore, withFields } from '../../security/storage/row-store.ts';
 import { identifierCheckVersion, versionWithoutOwnIdentifiers } from '../identifiers/identifier-class.ts';
 import { sha256OfSource } from '../readers/source-digest.ts';
@@ -265,7 +272,9 @@ const relabelled = (raws: readonly Raw[], target: TargetSpec, rename: (label: st
     return outcome === raw.outcome ? raw : withFields(raw, { outcome });
   });
 
-function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptions): Columns {
+function chooseColumns(options: DatasetOptions): Columns {
+  const { task, text, pair, person } = options;
+  const role = targetColumnOf(task);
   const needs = (column: string | undefined, option: string): string => {
     if (column !== undefined) return column;
     throw failureFor('option-invalid', 'columnNeeded', { task, option });
@@ -275,7 +284,7 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
   return {
     first: text,
     second: hasPair(task) ? needs(pair, 'pair') : null,
-    outcome: !hasTarget(task) ? text : isGenerative(task) ? needs(answer, 'answer') : needs(label, 'label'),
+    outcome: role === undefined ? text : needs(options[role], role),
     person: person ?? null,
   };
 }

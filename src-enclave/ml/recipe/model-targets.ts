@@ -1,7 +1,7 @@
 // Chooses the default targets of LoRA that depend on the model's size.
 
 import type { TrainOptions } from '../../common/options/run-options.ts';
-import { isGenerative } from '../../common/schemas/tasks/index.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
 
 /** Up to this width, a decoder has well under a billion parameters, and LoRA of rank 8 on all its layers takes about 20 MB. */
 const maxWidthForAllTargets = 1024;
@@ -20,5 +20,6 @@ export function withModelTargets<Options extends TargetOptions>(options: Options
   const { task, adapter, rank, spf, epsilon, from, resume, given } = options;
   const isOpen = resume.kind === 'no' && !given.includes('targets') && (from ?? spf ?? epsilon) === null;
   const isSmall = hiddenSize <= maxWidthForAllTargets && rank <= maxRankForAllTargets;
-  return isGenerative(task) && adapter === 'lora' && isOpen && isSmall ? { ...options, targets: 'all' } : options;
+  const targets = specOf(task).defaults.targetsIfCheap;
+  return targets && adapter === 'lora' && isOpen && isSmall ? { ...options, targets } : options;
 }

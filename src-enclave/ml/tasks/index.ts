@@ -1,5 +1,6 @@
 // Maps each task to its implementation. Tasks are looked up only here and, by code that a server runs, in heads.ts.
 
+import { expectDefined } from '../../common/base/expect.ts';
 import type { Example } from '../../data/rows/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
@@ -18,6 +19,9 @@ import { targetedEvaluator } from './single-label/target-sensitivity.ts';
 const kinds: Readonly<Record<Task, TaskKind>> = { ...logitKinds, generation, chat, pretraining, fields };
 
 export const kindOf = (task: Task): TaskKind => kinds[task];
+
+/** Returns a task's `decide`, which only a task that neither generates text nor fills a form has. */
+export const deciderOf = (task: Task) => expectDefined(kinds[task].decide, 'a task with labels');
 
 type Evaluated = { readonly task: Task; readonly labels: readonly string[]; readonly form?: Form | undefined };
 

@@ -72,6 +72,12 @@ export type Answer =
       readonly checked?: CheckedResponse | undefined;
     };
 
+/** The part of a prediction that follows from the logits alone. */
+export type Decided =
+  | Omit<Extract<Answer, { kind: 'label' }>, 'passage' | 'rival'>
+  | Omit<Extract<Answer, { kind: 'labels' }>, 'passages'>
+  | Extract<Answer, { kind: 'spans' }>;
+
 export type TaskKind = {
   /** Encodes an example. `unread` in the result counts the truncated tokens. @throws Failure data-invalid, model-unsupported. */
   readonly encode: (
@@ -89,6 +95,14 @@ export type TaskKind = {
     choice: PoolingChoice & Pick<Reading, 'tagger'>,
   ) => HeadConfig;
   readonly evaluator: (labels: readonly string[], form?: Form) => Evaluator;
+  /** Turns one text's logits into a prediction. Absent if the model generates text or fills a form. */
+  readonly decide?: (
+    model: Pick<TrainedModel, 'labels' | 'checkpoint' | 'decision'>,
+    read: Pick<ReadCase, 'text' | 'encoded'>,
+    logits: Float32Array,
+  ) => Decided;
+  /** Returns a logit that gives this probability. Present if the task labels whole texts. */
+  readonly logitOf?: (probability: number) => number;
   /** Returns one prediction for each input in the batch. */
   readonly predict: (model: TrainedModel, batch: readonly ReadCase[], signal?: AbortSignal) => Promise<Answer[]>;
 };

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { policyOf, tuningConstants, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
 import type { AdapterKind } from '../../common/schemas/results/run-events.ts';
-import { hasOffsets, type Task } from '../../common/schemas/tasks/index.ts';
+import { type Task, specOf } from '../../common/schemas/tasks/index.ts';
 
 const { interval, rise, plateau } = tuningConstants.divergence;
 
@@ -20,7 +20,7 @@ export function divergenceCheckOf(
   },
 ): DivergenceCheck | undefined {
   if (!policyOf(recipe).detectsDivergence || recipe.privacy) return undefined;
-  return hasOffsets(recipe.task) && recipe.adapter !== 'head' ? 'rise-or-plateau' : 'rise';
+  return specOf(recipe.task).defaults.canPlateau && recipe.adapter !== 'head' ? 'rise-or-plateau' : 'rise';
 }
 
 export const lossTrendSchema = z.object({

@@ -3,7 +3,7 @@
 // recipe can be recomputed wherever it is needed. docs/explanations/recipe.md describes the rules.
 
 import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
-import { hasFields, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
 import type { TuningPlan } from './linear/tuning-plan.ts';
 import { lengthDefaults, type Learner, taskDefaults, tuningConstants } from '../../common/options/tuning-policy.ts';
 
@@ -75,12 +75,11 @@ export function trainingRecipe(given: TrainingNumbers, toTrain: ToTrain): Traini
   };
   if (isOpen('epochs')) epochs = isLong ? 1 : Math.min(epochs, Math.ceil(ampleSteps / Math.ceil(rows / batch)));
   halveTo(smallBatch);
-  // Generative tasks try the smallest batches before adding epochs.
-  const generates = isGenerative(task) || hasFields(task);
-  if (!generates && !isLong) addPasses();
+  const { shrinksBatchesFirst } = specOf(task).defaults;
+  if (!shrinksBatchesFirst && !isLong) addPasses();
   if (!isLong) halveTo(smallestBatch);
-  // They get the epochs of `train` even where their batches must be larger, because more epochs would overfit.
-  if (generates) addPasses(isOpen('batch') ? smallestBatch : batch);
+  // Such a task gets the epochs of `train` even where its batches must be larger, because more epochs would overfit.
+  if (shrinksBatchesFirst) addPasses(isOpen('batch') ? smallestBatch : batch);
   // If the user chose the batch size, the learning rates are not scaled.
   const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch)) : 1;
   return { batch, epochs, ...scaledRates(given, share, open) };

@@ -17,11 +17,8 @@ import { checkIfRestated } from '../../workflows/runs/predict/check-if-restated.
 import type { AnsweringModel } from '../../ml/training/model-session.ts';
 import { frontModel, type Ask } from '../../ml/training/activations/front-model.ts';
 import { markedUp } from '../../common/schemas/tasks/spans/offsets.ts';
-import { foundSpans } from '../../ml/tasks/spans/index.ts';
-import { hasOffsets, hasPair, isGenerative, hasLabelSets } from '../../common/schemas/tasks/index.ts';
-import { softmax } from '../../common/base/softmax.ts';
-import { encodeExamples } from '../../ml/tasks/index.ts';
-import { sigmoid } from '../../ml/model/objectives/label-set.ts';
+import { hasPair, isGenerative } from '../../common/schemas/tasks/index.ts';
+import { encodeExamples, deciderOf } from '../../ml/tasks/index.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
@@ -133,14 +130,14 @@ async function* answersOf(
   const example = { row: 0, first: question, second: pair, label: 0, answer: null };
   const { texts, truncated } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
   if (truncated > 0) yield { kind: 'cut', tokens: recipe.maxTokens };
-  const { logits } = await front.predict([expectDefined(texts[0], 'text')], 1, parameters, signal);
-  if (hasOffsets(task)) {
-    yield {
-      kind: 'wrote',
-      text: markedUp(question, foundSpans({ checkpoint, labels }, { text: question, encoded: texts[0] }, logits)),
-    };
+  const encoded = expectDefined(texts[0], 'text');
+  const { logits } = await front.predict([encoded], 1, parameters, signal);
+  // The server has already applied the model's calibration.
+  const said = deciderOf(task)({ checkpoint, labels, decision: null }, { text: question, encoded }, logits);
+  if (said.kind === 'spans') {
+    yield { kind: 'wrote', text: markedUp(question, said.spans) };
     return;
   }
-  const shares = hasLabelSets(task) ? logits.map(sigmoid) : softmax(logits);
+  const shares = said.probabilities;
   yield { kind: 'classified', classes: labels.map((label, index) => ({ label, share: shares[index] ?? 0 })) };
 }

@@ -14,7 +14,7 @@ import type { TrainOptions } from '../../common/options/run-options.ts';
 import type { RunPlan } from '../../common/schemas/results/run-events.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { maxDenseLabels } from '../../common/wire/linear-sums.ts';
-import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { hasTwoClasses } from '../../common/schemas/tasks/index.ts';
 import { describeHead } from '../../ml/training/head-first/described-head.ts';
 import { hasLinearHead, isLinearProbe } from '../../ml/training/head-first/frozen-model.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
@@ -65,7 +65,7 @@ export async function startFromDescriptions(
   const used = Object.entries(meanings).filter(([label]) => usable.includes(label));
   if (used.length === 0) return null;
   const byIndex = new Map(used.map(([label, description]) => [labels.indexOf(label), description]));
-  const isOneOfTwo = !hasLabelSets(task) && labels.length === 2 && used.length === 1;
+  const isOneOfTwo = hasTwoClasses({ task, labels }) && used.length === 1;
   const schedule = dpSgd && isOneOfTwo ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
   const kind = !privacy ? 'unprotected' : schedule ? 'oneLabel' : 'allLabels';
   await withPlainSession(checkpoint, definition, (session) =>

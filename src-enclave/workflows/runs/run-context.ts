@@ -14,7 +14,7 @@ import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import { Trainer, type TrainerOptions, type TrainerSnapshot } from '../../ml/training/trainer.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
-import { isGenerative } from '../../common/schemas/tasks/index.ts';
+import { generatesText } from '../../common/schemas/tasks/index.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
 import { withUntrainedPerplexity } from './evaluation/perplexity-comparison.ts';
 import { environment } from './folder/environment.ts';
@@ -189,8 +189,8 @@ export class RunContext {
     const isFound = options.engine === 'auto' && computing.engine !== 'onnx' && computing.engine !== 'tfjs';
     // The arithmetic of an automatically chosen GPU is not saved, because the GPU may be gone when the run resumes. A generative task's
     // token limit is saved, because it was derived from this computer's memory.
-    const { task, maxTokens, extractor } = prepared.plan.data;
-    const length = isGenerative(task) || extractor ? { maxTokens } : {};
+    const { data } = prepared.plan;
+    const length = generatesText(data) ? { maxTokens: data.maxTokens } : {};
     const pooling = sentencePoolingOf(prepared.definition.head);
     const kept = {
       ...options,

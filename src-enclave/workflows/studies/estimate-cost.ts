@@ -13,7 +13,7 @@ import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import type { CostRequest, StudyCost } from '../../common/schemas/study/study-cost.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { isGenerative } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, generatesText } from '../../common/schemas/tasks/index.ts';
 import { allRowsIn, expectedExtent, type HospitalSize } from '../../ml/recipe/study-course.ts';
 import { studyTraffic, type Traffic } from '../../ml/recipe/study-traffic.ts';
 import { measurePace, sequenceProducts, type Computer } from '../runs/compute/measure-pace.ts';
@@ -84,7 +84,7 @@ export function studyCost(request: Request, machine: Machine): StudyCost {
   const size = { rows: rows.count, allRows: allRowsIn(terms, rows.count), tokens: tokens.count, validates };
   const work = studyWork(terms, size, config.layers);
   const traffic = trafficOf(terms, size, work, config.hiddenSize);
-  const generates = isGenerative(recipe.task) || recipe.extractor !== undefined;
+  const generates = generatesText(recipe);
   const heldRows = rows.count * (validates ? 1 : 1 + 2 * heldOutShare);
   const linear = validates ? undefined : summedStageOf(terms);
 

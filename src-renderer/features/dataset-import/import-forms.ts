@@ -8,8 +8,6 @@ import {
   importAnswerSchemas,
   importPages,
   importSteps,
-  hasFields,
-  hasLabelSets,
   labellingSplit,
   slugOf,
   typedLabels,
@@ -25,6 +23,7 @@ import {
   type ImportStepId,
   type ImportView,
   type PermissionForm,
+  specOf,
 } from '../../../src-main/contract/index.ts';
 import { recordDates } from '../governance/record-facts.ts';
 
@@ -166,7 +165,7 @@ export function withUse(
   use: ColumnUse,
   task?: ImportAnswer<'task'>['task'],
 ): ImportAnswer<'fields'>['columns'] {
-  const isShared = use === 'answer' && task !== undefined && (hasLabelSets(task) || hasFields(task));
+  const isShared = use === 'answer' && task !== undefined && specOf(task).target.takesSeveralColumns;
   const others = Object.entries(columns).filter(([other, value]) => other !== name && (isShared || value !== use));
   return Object.fromEntries(use === 'leave-out' ? others : [...others, [name, use]]);
 }

@@ -3,7 +3,7 @@
 
 import type { ReactElement } from 'react';
 import { useEffect, useRef, useState } from 'react';
-import { hasFields, isGenerative, type ExportChoice, type FailureRecord } from '../../../src-main/contract/index.ts';
+import { type ExportChoice, type FailureRecord, specOf } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Dialog } from '../../components/dialog.tsx';
@@ -28,9 +28,16 @@ const choices = {
 } as const satisfies Record<string, { as?: ExportChoice }>;
 type Choice = keyof typeof choices;
 
-const forWriting: readonly Choice[] = ['adapter', 'gguf', 'smallGguf', 'ggufLora', 'safetensors'];
-const forForms: readonly Choice[] = ['adapter'];
-const forLabels: readonly Choice[] = ['adapter', 'onnx', 'classifier'];
+/** The choices besides the adapter, by what a task's model can be exported as. */
+const wholeModels: Readonly<Record<'classifier' | 'generator', readonly Choice[]>> = {
+  generator: ['gguf', 'smallGguf', 'ggufLora', 'safetensors'],
+  classifier: ['onnx', 'classifier'],
+};
+
+function choicesFor(task: Parameters<typeof specOf>[0]): readonly Choice[] {
+  const { exportsAs } = specOf(task);
+  return ['adapter', ...(exportsAs === null ? [] : wholeModels[exportsAs])];
+}
 
 export function ExportFormatDialog({ from, id, onClose }: Exportable & { readonly onClose: () => void }): ReactElement {
   const { t, format } = useTexts();
@@ -104,13 +111,11 @@ export function ExportFormatDialog({ from, id, onClose }: Exportable & { readonl
         layout="list"
         value={choice}
         onChange={setChoice}
-        options={(task && hasFields(task) ? forForms : task && isGenerative(task) ? forWriting : forLabels).map(
-          (own) => ({
-            id: own,
-            title: t(`exporting.${own}.title`),
-            help: t(`exporting.${own}.help`),
-          }),
-        )}
+        options={choicesFor(task ?? 'classification').map((own) => ({
+          id: own,
+          title: t(`exporting.${own}.title`),
+          help: t(`exporting.${own}.help`),
+        }))}
         help={t('exporting.caution')}
       />
     </Dialog>

@@ -2,13 +2,12 @@
 
 import {
   hasFields,
-  hasOffsets,
   isLinearExtractor,
   modelForTask,
   defaultModel,
-  isGenerative,
   type ModelRecord,
   type StudyForm,
+  specOf,
 } from '../../../src-main/contract/index.ts';
 
 type Task = StudyForm['task'];
@@ -16,8 +15,9 @@ type Model = Pick<ModelRecord, 'name' | 'isGenerative'>;
 
 /** Returns what the task needs and the model is not, or undefined if the model fits. */
 export function misfitOf(task: Task, model: Model): 'needsGenerative' | 'needsEncoder' | undefined {
-  if (model.isGenerative) return hasOffsets(task) ? 'needsEncoder' : undefined;
-  return isGenerative(task) || (hasFields(task) && !isLinearExtractor({ task, model: model.name }))
+  const { needs } = specOf(task);
+  if (model.isGenerative) return needs === 'encoder' ? 'needsEncoder' : undefined;
+  return needs === 'decoder' || (hasFields(task) && !isLinearExtractor({ task, model: model.name }))
     ? 'needsGenerative'
     : undefined;
 }

@@ -259,7 +259,7 @@ function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] 
   if (hasFields(task) && unanswered?.[0] === 'no-answer') block('no-fields');
   else if (unanswered !== null) block(unanswered[0], unanswered[1]);
   for (const use of ['pair', 'answer', 'person', 'date', 'group'])
-    if (namesOf(use).length > 1 && !(use === 'answer' && (hasLabelSets(task) || hasFields(task))))
+    if (namesOf(use).length > 1 && !(use === 'answer' && specOf(task).target.takesSeveralColumns))
       block('two-uses', { use });
   return found;
 }
@@ -302,7 +302,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   if (reading.rows === 0) block('nothing-left');
   else if (!isGenerative(task) && !reading.form && answers.fields?.toLabel === undefined) {
     if (reading.labels === null) block('too-many-answers', { most: maxLabels });
-    else if (reading.labels.length < (specOf(task).target.kind === 'class' ? 2 : 1)) block('one-answer');
+    else if (reading.labels.length < specOf(task).target.minLabels) block('one-answer');
     else if (specOf(task).target.kind === 'class' && areListClasses(reading.labels.map(({ label }) => label)))
       block('answer-lists');
     else {

@@ -2,7 +2,7 @@
 // screen shows. See docs/guides/labelling.md.
 
 import { z } from 'zod';
-import { hasLabelSets, hasTarget, supports, type Task } from '../tasks/index.ts';
+import { hasTarget, supports, type Task, specOf } from '../tasks/index.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
 
 const count = z.int().nonnegative();
@@ -46,7 +46,7 @@ export function answerProblem(task: Task, hasAnswer: boolean, toLabel: ToLabel |
   if (!supports(task, 'labelling')) return ['cannot-label'];
   if (hasAnswer) return ['answer-and-labels'];
   const { size } = new Set(toLabel.labels.map((label) => label.normalize('NFKC').toLowerCase()));
-  const fewest = hasLabelSets(task) ? 1 : 2;
+  const fewest = specOf(task).target.minLabels;
   const areRight = size === toLabel.labels.length && size >= fewest && size <= labelKeys.length;
   return areRight ? null : ['labels-wrong', { fewest, most: labelKeys.length }];
 }

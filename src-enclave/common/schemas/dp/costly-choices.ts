@@ -3,7 +3,8 @@
 
 import { minHospitalsInSum } from '../../wire/aggregation-rule.ts';
 import { sentence, type Sentence } from '../../i18n/sentence.ts';
-import { acceptsDescriptions, labelsWholeTexts, type NoisyRun } from './noise-costs.ts';
+import { acceptsDescriptions, type NoisyRun } from './noise-costs.ts';
+import { labelsWholeTexts } from '../tasks/index.ts';
 
 /** The costs are rounded percentage points: of accuracy at ε 8 for the adapter, and otherwise of AUROC at ε 3. */
 const choices = {

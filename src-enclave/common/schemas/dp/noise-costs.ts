@@ -5,7 +5,7 @@
 
 import type { RunPlan } from '../results/run-events.ts';
 import { minShownCount } from '../study/count-terms.ts';
-import { hasLabelSets, hasPair, specOf, type Task } from '../tasks/index.ts';
+import { hasPair, specOf, type Task, labelsWholeTexts, hasTwoClasses } from '../tasks/index.ts';
 import { sentence, type Sentence } from '../../i18n/sentence.ts';
 import { maxDenseLabels } from '../../wire/linear-sums.ts';
 import { fallbackDelta } from './dp-plan.ts';
@@ -85,8 +85,6 @@ export function minPeopleNeeded(run: NoisyRun): number {
   return Number((minSignal / signalOf(run)).toPrecision(2));
 }
 
-export const labelsWholeTexts = (task: Task): boolean => specOf(task).target.kind === 'class' || hasLabelSets(task);
-
 /** Returns how many people each label needs in all hospitals together, or null if the task does not label whole texts. */
 export function minPositives(run: NoisyRun): number | null {
   return labelsWholeTexts(run.task) ? Number((minPositiveSignal / signalOf(run)).toPrecision(2)) : null;
@@ -121,7 +119,7 @@ export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[], desc
     .filter(({ positives }) => (positives ?? 0) < needed)
     .toSorted((a, b) => (a.positives ?? 0) - (b.positives ?? 0));
   // With two classes, a description of either one is enough to separate them.
-  const isBinary = !hasLabelSets(run.task) && counts.length === 2;
+  const isBinary = hasTwoClasses({ task: run.task, labels: counts });
   const isDescribed = ({ label }: LabelCount): boolean =>
     isBinary ? describedLabels.length > 0 : describedLabels.includes(label);
   const named = rare.find((count) => !isDescribed(count)) ?? rare[0];

@@ -12,7 +12,7 @@ import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } fr
 import { decodeTerms, maxHeadRows, type DecodedTerms, type StudyRecipe, type StudyTerms } from './study.ts';
 import { linearForm } from '../../options/reading.ts';
 import { countsLinearStage } from './counts.ts';
-import { specOf } from '../tasks/index.ts';
+import { labelsWholeTexts } from '../tasks/index.ts';
 import { stepBytesOf } from './pad-use.ts';
 
 export const disclosureKinds = [
@@ -151,7 +151,7 @@ function testResults({ terms: { counts, recipe, privacy, linear }, mode, hasNois
     ? sentence('disclosures.withFieldCounts', { content: scored, fields: counts.jsonFields })
     : scored;
   if (!counts?.countsUnits) return all;
-  const hasScores = ['class', 'labels'].includes(specOf(recipe.task).target.kind);
+  const hasScores = labelsWholeTexts(recipe.task);
   return clauses(
     sentence('disclosures.withUnits', { content: all }),
     hasScores && sentence('disclosures.withOwnAuroc', { smallest: minShownCount }),

@@ -2,8 +2,8 @@
 // attested brings differential privacy, and differential privacy brings a classification head, as on the command line.
 
 import { studyDefaults } from '../../options/study-defaults.ts';
-import { labelsWholeTexts } from '../dp/noise-costs.ts';
 import type { StudyForm } from './study-form.ts';
+import { labelsWholeTexts } from '../tasks/index.ts';
 
 type Change = Partial<StudyForm>;
 

@@ -2,7 +2,7 @@
 // own part in the sums before it trains.
 
 import type { WantedPrivacy } from '../dp/dp-plan.ts';
-import { specOf } from '../tasks/index.ts';
+import { labelsWholeTexts } from '../tasks/index.ts';
 import { minRowsInSum } from '../../wire/masked-steps.ts';
 import { sentence, type Sentence } from '../../i18n/message.ts';
 import { isUnattestedAndNeedsAll, minContributors, needsAllHospitals } from './contributors.ts';
@@ -32,7 +32,7 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   const hasFeasibility = trains && counts?.feasibility === true;
   const hasCountSums = hasFeasibility || (hasResults && !isAlone);
   const hasSums = trains && (hasTrainingSums(terms) || (hasValidationSums && terms.hospitals.length > 1));
-  const hasScores = hasResults && ['class', 'labels'].includes(specOf(recipe.task).target.kind);
+  const hasScores = hasResults && labelsWholeTexts(recipe.task);
   const hides = counts?.hidesSmallCounts === true;
   // On an unattested server the hospitals always bind their masks to the list of members (secagg/sum-hospital.ts).
   const needsAll = isUnattestedAndNeedsAll(terms);

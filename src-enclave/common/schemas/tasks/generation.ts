@@ -6,6 +6,8 @@ export const generation: TaskSpec = {
   input: 'question',
   target: {
     kind: 'text',
+    minLabels: 0,
+    takesSeveralColumns: false,
     read: (cell) => cell,
     labelsIn: () => [],
     renamed: (outcome) => outcome,
@@ -13,8 +15,18 @@ export const generation: TaskSpec = {
   },
   columns: ['text', 'answer'],
   window: null,
+  reading: { truncation: 'middle' },
+  needs: 'decoder',
+  exportsAs: 'generator',
   // Every token of a long completion provides a training signal, so small batches and few steps are enough.
-  defaults: { batch: 8, learningRate: 1e-3, enoughSteps: 60, maxEpochs: 8 },
+  defaults: {
+    batch: 8,
+    learningRate: 1e-3,
+    enoughSteps: 60,
+    maxEpochs: 8,
+    targetsIfCheap: 'all',
+    shrinksBatchesFirst: true,
+  },
   // These features need labels.
   lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier'],
   summary: 'text generation: free text for a prompt (a reply to a question)',

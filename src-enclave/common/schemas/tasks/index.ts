@@ -44,9 +44,11 @@ export const taskList = taskNames.join(', ').replace(/, (?!.*,)/, ' or ');
 
 export const hasPair = (task: Task): boolean => specs[task].columns.includes('pair');
 
-/** True if the task's target comes from a column. Otherwise the text itself is the target. */
-export const hasTarget = (task: Task): boolean =>
-  specs[task].columns.some((role) => role === 'label' || role === 'answer');
+/** Returns the role of the column that holds the task's target, or undefined if the text itself is the target. */
+export const targetColumnOf = (task: Task): 'label' | 'answer' | undefined =>
+  specs[task].columns.find((role) => role === 'label' || role === 'answer');
+
+export const hasTarget = (task: Task): boolean => targetColumnOf(task) !== undefined;
 
 /** True if the task is generative, so that its target is text. The targets of all other tasks consist of labels. */
 export const isGenerative = (task: Task): boolean => specs[task].target.kind === 'text';
@@ -60,9 +62,15 @@ export const hasOffsets = (task: Task): boolean => specs[task].target.offsets !=
 /** True if a row can have any number of labels, which may come from several columns or from a second table. */
 export const hasLabelSets = (task: Task): boolean => specs[task].target.kind === 'labels';
 
+/** True if each label applies to a row as a whole, so that the model gives one score for it. */
+export const labelsWholeTexts = (task: Task): boolean => ['class', 'labels'].includes(specs[task].target.kind);
+
 /** True if one text gets one or more labels, so that a patient's notes can be joined into that text. */
-export const classifiesOneText = (task: Task): boolean =>
-  !hasPair(task) && (specs[task].target.kind === 'class' || hasLabelSets(task));
+export const classifiesOneText = (task: Task): boolean => !hasPair(task) && labelsWholeTexts(task);
+
+/** True if a model generates text: its task is generative, or it fills a form by decoding. */
+export const generatesText = (model: { readonly task: Task; readonly extractor?: 'generative' | undefined }): boolean =>
+  isGenerative(model.task) || model.extractor !== undefined;
 
 /** True if the target is a form of typed fields. */
 export const hasFields = (task: Task): boolean => specs[task].target.kind === 'fields';

@@ -11,6 +11,8 @@ export const pretraining: TaskSpec = {
   columns: ['text'],
   usualColumns: { text: 'text' },
   window: 1024,
+  // A long text is divided into windows, and so is never truncated.
+  reading: {},
   defaults: { ...generation.defaults, maxEpochs: 3 },
   // Split training is not supported, because the server would receive every token as a target.
   lacks: [...generation.lacks, 'trial', 'split', 'system-prompt'],

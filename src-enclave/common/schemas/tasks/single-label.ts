@@ -12,6 +12,8 @@ export const classification: TaskSpec = {
   input: 'text',
   target: {
     kind: 'class',
+    minLabels: 2,
+    takesSeveralColumns: false,
     read: classInCell,
     labelsIn: (outcome) => (outcome === '' ? [] : [outcome]),
     renamed: (outcome, rename) => rename(outcome),
@@ -19,6 +21,7 @@ export const classification: TaskSpec = {
   },
   columns: ['text', 'label'],
   window: 128,
+  exportsAs: 'classifier',
   defaults: { batch: 16, learningRate: 2e-3, enoughSteps: 400, maxEpochs: 16 },
   lacks: [],
   summary: 'classification: one label for each text (thrombosis: yes or no)',

@@ -29,6 +29,10 @@ export type RowTarget = {
 /** Converts a table cell to a target. The intermediate form is the "outcome", the single string that a dataset's rows store. */
 export type TargetSpec = {
   readonly kind: 'class' | 'labels' | 'text' | 'spans' | 'fields';
+  /** The number of different labels without which there is nothing to learn. */
+  readonly minLabels: number;
+  /** True if several columns of a table can make up one target. */
+  readonly takesSeveralColumns: boolean;
   /** Converts a cell to an outcome, which is empty if the row has no target. */
   readonly read: (cell: string) => string;
   readonly labelsIn: (outcome: string) => readonly string[];
@@ -86,6 +90,12 @@ export type TaskSpec = {
   readonly usualColumns?: Readonly<Partial<Record<ColumnRole, string>>>;
   /** The window size in tokens. Null if a text is always read as one sequence. */
   readonly window: number | null;
+  /** What every new model of this task records about how it reads texts (common/options/reading.ts). */
+  readonly reading?: { readonly truncation?: 'middle'; readonly tagger?: 'window' };
+  /** The kind of base model that the task needs, if it cannot use both. */
+  readonly needs?: 'encoder' | 'decoder';
+  /** What a trained model can be exported as, besides its adapter. Null if only Cloister can apply it. */
+  readonly exportsAs: 'classifier' | 'generator' | null;
   readonly defaults: {
     /** The batch size for a large dataset. The learning rate assumes this batch size. */
     readonly batch: number;
@@ -98,6 +108,12 @@ export type TaskSpec = {
     readonly slowLearnerFactor?: number | undefined;
     /** The default LoRA targets. If absent, they are the query and value projections. */
     readonly targets?: 'all';
+    /** The LoRA targets where more parameters cost little: in a small model, and on the server of a split study. */
+    readonly targetsIfCheap?: 'all' | undefined;
+    /** If set, a small dataset gets the smallest batches before it gets more epochs, which would overfit. */
+    readonly shrinksBatchesFirst?: true;
+    /** If set, a loss that stays level shows that fine-tuning has diverged, as a rising one always does. */
+    readonly canPlateau?: true;
     /** The epochs over a large dataset. The default is 3. */
     readonly epochs?: number;
     /** The learning rate of P-tuning v2, if the task has its own. */

@@ -1,6 +1,6 @@
 // Recognises the marks with which the common trainers' formats exclude a row or a turn from training.
 
-import { hasTarget, isGenerative, type Task } from '../../../common/schemas/tasks/index.ts';
+import { type Task, responds } from '../../../common/schemas/tasks/index.ts';
 import { listOf, member } from './json-value.ts';
 import type { Records } from '../read-context.ts';
 
@@ -43,7 +43,7 @@ export function isTurnLearned(turn: unknown): boolean | string {
 
 /** Returns the `response` read option for a task whose target is in the given column. */
 export const responseColumn = (task: Task, target: string | null): string | undefined =>
-  isGenerative(task) && hasTarget(task) ? (target ?? undefined) : undefined;
+  responds(task) ? (target ?? undefined) : undefined;
 
 /** True if a column of the file can mark the response in one of the wanted columns as bad. */
 export const isMarkColumn = (column: string, wanted: readonly string[]): boolean =>

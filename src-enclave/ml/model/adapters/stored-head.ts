@@ -9,7 +9,7 @@ import { needsEntityScript } from '../heads/window-head.ts';
 import type { HeadConfig, ModelDefinition } from '../model-definition.ts';
 import { tagCount } from '../objectives/token-tags.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
-import { isGenerative, hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';
+import { hasLabelSets, type Task, generatesText } from '../../../common/schemas/tasks/index.ts';
 
 type StoredFacts = {
   readonly task: Task;
@@ -36,8 +36,7 @@ export function headOf(
     /^base_model\.(?:model\.)?(?:classifier|score)\.(?:out_proj\.)?weight$/.test(name),
   )?.[1];
   if (!weight) {
-    if (type === 'SEQ_CLS' || (sidecar && !isGenerative(sidecar.task) && !sidecar.extractor))
-      throw failureFor('adapter-invalid', 'headMissing');
+    if (type === 'SEQ_CLS' || (sidecar && !generatesText(sidecar))) throw failureFor('adapter-invalid', 'headMissing');
     return { kind: 'languageModel' };
   }
   if ((type === 'TOKEN_CLS' || type === needsEntityScript) && sidecar === null)

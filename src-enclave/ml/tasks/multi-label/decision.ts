@@ -35,6 +35,8 @@ const precisions = { ofAll: [0.5, 0.5], ofOne: [10, 4] } as const;
 /** The weight of macro-F1 relative to micro-F1. It lowers the thresholds of rare labels at almost no cost to the common ones. */
 const macroWeight = 0.25;
 
+export const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
+
 const storedThreshold = (decision: Decision | null, label: number): number =>
   decision?.labels?.[label]?.threshold ?? 0.5;
 

@@ -36,6 +36,11 @@ export const singleLabel: TaskKind = {
   anyTarget: () => classTarget(0),
   head: newClassifier,
   evaluator: (labels) => singleLabelEvaluator(labels),
+  decide: ({ decision }, _, logits) => {
+    const { label, probabilities } = decide(logits, decision);
+    return { kind: 'label', label, probabilities: [...probabilities] };
+  },
+  logitOf: (probability) => Math.log(Math.max(probability, 1e-300)),
   predict: async (model, batch, signal) => {
     const { session, parameters, task, labels, decision } = model;
     const texts = batch.map(({ encoded }) => encoded);

@@ -44,6 +44,7 @@ export const spans: TaskKind = {
     };
   },
   evaluator: spansEvaluator,
+  decide: (...given) => ({ kind: 'spans', spans: foundSpans(...given) }),
   predict: async (model, batch, signal) => {
     const { session, parameters } = model;
     const texts = batch.map(({ encoded }) => encoded);

@@ -21,7 +21,7 @@ import {
 import { askConsentReading, askConsentSource, describeConsentReading } from './consent-reading-prompts.ts';
 import { lawfulBases } from '../../../common/schemas/datasets/records.ts';
 import { Failure } from '../../../common/base/failure.ts';
-import { hasFields, hasLabelSets, hasPair, hasTarget, specOf, supports } from '../../../common/schemas/tasks/index.ts';
+import { hasLabelSets, hasPair, hasTarget, specOf, supports } from '../../../common/schemas/tasks/index.ts';
 import { askAfterReading } from './import-reading.ts';
 import { askLabelNames, askLabelValues } from './import-label-prompts.ts';
 import { readSample, reviewFindings } from './import-review.ts';
@@ -260,7 +260,7 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
   const toLabel = isToLabel && {
     labels: typedLabels(await prompter.input('Labels to choose from', named?.labels.join('; ') ?? 'yes, no')),
   };
-  let hasMore = (hasLabelSets(task) || hasFields(task)) && hasColumn && !isToLabel;
+  let hasMore = specOf(task).target.takesSeveralColumns && hasColumn && !isToLabel;
   while (hasMore) hasMore = await ask('answer', 'Additional label column', false);
   const positions = facts.source?.columns.find(({ name }) => chosen[name] === 'answer')?.positions;
   const labelNames =

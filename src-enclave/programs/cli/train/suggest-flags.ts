@@ -5,7 +5,7 @@ import { suggestAnswers } from '../../../data/import/suggest.ts';
 import { isSafeToQuote, quoteIfSafe } from '../../../data/readers/safe-to-quote.ts';
 import type { ColumnUse } from '../../../common/schemas/datasets/dataset.ts';
 import { sourceFacts } from '../../../data/registry/source-facts.ts';
-import { isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { targetColumnOf } from '../../../common/schemas/tasks/index.ts';
 import { optionalText } from '../read-flags.ts';
 import type { GivenFlags } from '../invocation.ts';
 import { shellWord } from './run-to-end.ts';
@@ -30,12 +30,12 @@ async function flagsFor(path: string, given: GivenFlags): Promise<string> {
   const columns = Object.entries(fields?.columns ?? {});
   const columnFor = (use: ColumnUse): string | undefined => columns.find(([, found]) => found === use)?.[0];
   const outcome = columnFor('answer');
-  const isWritten = task !== undefined && isGenerative(task.task);
+  const role = targetColumnOf(task?.task ?? 'classification');
   const named: Readonly<Record<(typeof columnFlags)[number], string | undefined>> = {
     text: columnFor('text'),
     pair: columnFor('pair'),
-    label: isWritten ? undefined : outcome,
-    answer: isWritten ? outcome : undefined,
+    label: role === 'label' ? outcome : undefined,
+    answer: role === 'answer' ? outcome : undefined,
     person: facts.columns.find(({ name, distinct, filled }) => name === columnFor('person') && distinct < filled)?.name,
   };
   const columnsThere = `The columns of ${facts.fileName} are: ${quoteIfSafe(facts.columns.map(({ name }) => name))}.`;

@@ -14,7 +14,7 @@ import { chooseReading } from '../plan/choose-reading.ts';
 import { timeSteps } from '../plan/round-budget.ts';
 import { openPlainEngine } from './run-engine.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
-import { isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { encodeExamples } from '../../../ml/tasks/index.ts';
 import { embeddedModels } from '../../../ml/model/built-in.ts';
 import { withModelTargets } from '../../../ml/recipe/model-targets.ts';
@@ -38,9 +38,10 @@ export function trainingProbe({
       datasetTask: task,
     });
     const { adapter, batch } = options;
-    const checkpoint = isGenerative(task)
-      ? await smallestGenerativeModel(storeRoot)
-      : await openNamedModel(storeRoot, options.model);
+    const checkpoint =
+      specOf(task).needs === 'decoder'
+        ? await smallestGenerativeModel(storeRoot)
+        : await openNamedModel(storeRoot, options.model);
     try {
       const { config, name } = checkpoint;
       const definition = defineModel(checkpoint, withModelTargets({ ...options, task }, checkpoint.config.hiddenSize), {

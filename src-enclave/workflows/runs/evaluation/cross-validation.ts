@@ -6,7 +6,7 @@ import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
 import { baselineLogits, besideWords, fitOwnBaseline } from '../../../ml/training/evaluation/baseline.ts';
-import { thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
+import { logOdds, thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { Evaluation, Judgement } from '../../../ml/training/evaluation/evaluation.ts';
 import { foldsOf } from '../../../ml/training/evaluation/folds.ts';
@@ -16,13 +16,11 @@ import type { PreparedRun } from '../prepare/prepared-run.ts';
 import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { keptFacts, type FineTuning } from '../../../common/schemas/results/kept-model.ts';
 import { linearComparison } from './linear-comparison.ts';
 import { leakageMetrics } from './leakage-result.ts';
 import { initialSafeguards } from '../../../ml/training/safeguards.ts';
-
-const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
+import { kindOf } from '../../../ml/tasks/index.ts';
 
 /** Returns a label's threshold as log-odds: the margin that its calibrated logit needs over the others, or over 0 in a multi-label task. */
 function thresholdLogOdds(decision: Decision | null, label: number): number {
@@ -40,7 +38,7 @@ function comparable(
   texts: readonly EncodedText[],
   decision: Decision | null,
 ): Float32Array {
-  const logitOf = hasLabelSets(plan.data.task) ? logOdds : (share: number) => Math.log(Math.max(share, 1e-300));
+  const logitOf = expectDefined(kindOf(plan.data.task).logitOf, 'a task that labels whole texts');
   const { probabilities } = evaluator.judge(logits, texts, decision);
   return Float32Array.from(
     probabilities.flatMap((row) =>

@@ -15,10 +15,8 @@ import { stepMemoryBudget, tokensWithin } from '../../../ml/training/batching/st
 import {
   hasFields,
   hasLabelSets,
-  hasOffsets,
   expectSupport,
   specOf,
-  responds,
   supports,
   isGenerative,
 } from '../../../common/schemas/tasks/index.ts';
@@ -125,8 +123,7 @@ export function chooseReading(chosen: Chosen, model: Model): Reading {
       ...reading,
       ...(reading.window !== undefined &&
         readsStatements(name ?? '', task) && { statements: statementsFor(task, classes) }),
-      ...(reading.whole && responds(task) && { truncation: 'middle' }),
-      ...(hasOffsets(task) && { tagger: 'window' }),
+      ...specOf(task).reading,
       ...(thinking === true && { thinking }),
       ...(patientLevel === true && { patientLevel }),
       ...(question !== undefined && { question }),

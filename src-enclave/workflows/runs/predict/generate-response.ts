@@ -1,6 +1,7 @@
 // Implements `cloister generate`, which runs a model on one text. A generative model streams its response, and a classifier lists its
 // labels with the predicted one first.
 
+import { expectDefined } from '../../../common/base/expect.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
@@ -9,7 +10,6 @@ import { formatPercent } from '../../../reports/format.ts';
 import type { GenerateOptions } from '../../../common/options/run-options.ts';
 import { streamAnswer } from '../../../ml/training/generation/answers.ts';
 import { responseLimit } from '../../../ml/training/generation/response-length.ts';
-import { decide } from '../../../ml/tasks/single-label/decision.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { chooseArithmetic } from '../compute/model-computing.ts';
 import { readingForInference, withSystem } from '../plan/choose-reading.ts';
@@ -23,10 +23,8 @@ import { readProfile } from './text-profile.ts';
 import { askedText } from './encode-prompt.ts';
 import { truncatedQuestionMessage, unfinishedWarnings } from '../plan/run-warnings.ts';
 import { markedUp } from '../../../common/schemas/tasks/spans/offsets.ts';
-import { foundSpans } from '../../../ml/tasks/spans/index.ts';
-import { hasOffsets, hasPair, hasLabelSets } from '../../../common/schemas/tasks/index.ts';
-import { encodeExamples } from '../../../ml/tasks/index.ts';
-import { decide as decideEach } from '../../../ml/tasks/multi-label/decision.ts';
+import { hasPair } from '../../../common/schemas/tasks/index.ts';
+import { encodeExamples, deciderOf } from '../../../ml/tasks/index.ts';
 import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { extractForms } from '../../../ml/tasks/fields/index.ts';
@@ -137,22 +135,26 @@ async function* classesOf(
   });
   if (truncated > 0) warn(truncatedQuestionMessage(reading.maxTokens));
   const { logits } = await session.predict(texts, 1, parameters, signal);
-  const labels = sidecar?.labels ?? published?.labels;
-  if (hasOffsets(task)) {
-    yield markedUp(text, foundSpans({ checkpoint, labels: labels ?? [] }, { text, encoded: texts[0] }, logits));
+  const labels = sidecar?.labels ?? published?.labels ?? [];
+  const said = deciderOf(task)(
+    { checkpoint, labels, decision },
+    { text, encoded: expectDefined(texts[0], 'text') },
+    logits,
+  );
+  if (said.kind === 'spans') {
+    yield markedUp(text, said.spans);
     return;
   }
-  const { probabilities, ...said } = (hasLabelSets(task) ? decideEach : decide)(logits, decision);
-  const classes = [...probabilities].map((share, row) => ({
+  const classes = said.probabilities.map((share, row) => ({
     share,
-    isSaid: 'labels' in said ? said.labels.includes(row) : row === said.label,
-    label: labels?.[row] ?? `label ${row + 1} of the adapter`,
+    isSaid: said.kind === 'labels' ? said.labels.includes(row) : row === said.label,
+    label: labels[row] ?? `label ${row + 1} of the adapter`,
   }));
   const lines = classes
     .toSorted((a, b) => Number(b.isSaid) - Number(a.isSaid) || b.share - a.share)
     .map(
       ({ share, label, isSaid }) =>
-        `${formatPercent(share)}  ${label}${isSaid && 'labels' in said ? '  (predicted)' : ''}`,
+        `${formatPercent(share)}  ${label}${isSaid && said.kind === 'labels' ? '  (predicted)' : ''}`,
     );
   yield lines.join('\n');
 }

@@ -6,7 +6,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
 import type { Masked } from '../../../data/identifiers/redact-text.ts';
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
-import { isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative, generatesText } from '../../../common/schemas/tasks/index.ts';
 import { planEvaluation } from '../../../ml/training/batching/batches.ts';
 import { startBeyond } from '../../../ml/training/batching/long-text.ts';
 import { generationBatchSize } from '../../../ml/training/generation/answers.ts';
@@ -92,7 +92,7 @@ export async function answerCases(
   const short = read.filter(({ encoded }) => encoded.windows === undefined);
   const long = read.filter(({ encoded }) => encoded.windows !== undefined);
   const answers = new Map<ReadCase, Answer | undefined>();
-  const together = isGenerative(model.task) || model.extractor ? generationBatchSize : defaultBatchSize(model.task);
+  const together = generatesText(model) ? generationBatchSize : defaultBatchSize(model.task);
   for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTextsPerBatch)]) {
     throwIfCancelled(signal);
     const answered = await kindOf(model.task).predict(model, batch, signal);

@@ -15,7 +15,7 @@ import { decisionFileName } from '../../../ml/model/adapters/decision-file.ts';
 import { hasWordPairs, wordFileName } from '../../../ml/model/adapters/word-file.ts';
 import { readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
 import { guaranteeOf, type Lineage, type Provenance } from '../../../common/schemas/results/provenance.ts';
-import { isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { generatesText } from '../../../common/schemas/tasks/index.ts';
 import { migrateAdapterFiles } from '../../../migrations/adapter.ts';
 import { profileFileName } from '../predict/text-profile.ts';
 
@@ -39,7 +39,7 @@ export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = f
   const tensorNames = [...readSafetensorsFile(join(folder, weightsFileName)).tensors.keys()];
   const hasClassifier = tensorNames.some((name) => /\.(classifier|score)\./.test(name));
   const contents = {
-    isGenerative: sidecar === null ? !hasClassifier : isGenerative(sidecar.task) || sidecar.extractor !== undefined,
+    isGenerative: sidecar === null ? !hasClassifier : generatesText(sidecar),
     hasEmbeddings: hasEmbeddings(tensorNames),
     hasWords: filesWithoutNoise.includes(wordFileName),
   };

@@ -31,6 +31,8 @@ export const fields: TaskSpec = {
   input: 'text',
   target: {
     kind: 'fields',
+    minLabels: 1,
+    takesSeveralColumns: true,
     read: (cell) => cell,
     labelsIn: (outcome) => statedIn(outcome).map(([name]) => name),
     // The form fixes the names of the fields.
@@ -44,8 +46,9 @@ export const fields: TaskSpec = {
   columns: ['text', 'label'],
   usualColumns: { label: formColumn },
   window: 128,
+  exportsAs: null,
   // These values are for a generative model. The linear extractor takes no training steps.
-  defaults: generation.defaults,
+  defaults: { ...generation.defaults, targetsIfCheap: undefined },
   lacks: [
     'trial',
     'labelling',

@@ -18,6 +18,8 @@ export const multiLabel: TaskSpec = {
   ...classification,
   target: {
     kind: 'labels',
+    minLabels: 1,
+    takesSeveralColumns: true,
     read: (cell) => (cell === unknownLabels ? '' : outcomeOf(labelsInCell(cell, false))),
     labelsIn,
     renamed: (outcome, rename) => (outcome === '' ? '' : outcomeOf(labelsIn(outcome).map(rename))),

@@ -13,6 +13,8 @@ export const spans: TaskSpec = {
   input: 'text',
   target: {
     kind: 'spans',
+    minLabels: 1,
+    takesSeveralColumns: false,
     read: (cell) => {
       const written = writtenSpans(cell);
       return written === null ? '' : outcomeOf(written);
@@ -38,6 +40,9 @@ export const spans: TaskSpec = {
   },
   columns: ['text', 'label'],
   window: 128,
+  reading: { tagger: 'window' },
+  needs: 'encoder',
+  exportsAs: 'classifier',
   // Every word provides a training signal, so a few texts are enough for a batch.
   defaults: {
     batch: 8,
@@ -47,6 +52,7 @@ export const spans: TaskSpec = {
     maxEpochs: 16,
     slowLearnerFactor: 2,
     targets: 'all',
+    canPlateau: true,
     prefixRate: 0.03,
     prefixTokens: 32,
     secureSteps: { maxRows: 64, ampleSteps: 500 },
