@@ -77,8 +77,8 @@ export function withinTurns<T extends Span>(text: string, spans: readonly T[]): 
   );
 }
 
-/** Returns the text of all turns, without the lines that name their roles. */
-export const saidIn = (text: string): string =>
+/** Returns the text of all turns, without the lines that name their roles. @param omitted A role whose turns are left out. */
+export const saidIn = (text: string, omitted?: Message['role']): string =>
   messagesIn(text)
-    .map(({ content }) => content)
+    .flatMap(({ role, content }) => (role === omitted ? [] : [content]))
     .join('\n\n');

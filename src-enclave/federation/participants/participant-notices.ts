@@ -6,7 +6,7 @@ import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.t
 import type { MessageOf } from '../coordinators/common-coordinator.ts';
 import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 
-type Warning = {
+export type Warning = {
   readonly kind: 'warning';
   readonly code: WarningCode;
   readonly message: string;

@@ -25,6 +25,7 @@ import {
   planMismatch,
   tooFewRemain,
   warningOf,
+  type Warning,
 } from './participant-notices.ts';
 import { FedSgdParticipant, type StepAnswer, type Stepping } from './fedsgd-participant.ts';
 import { SecureParticipant, type SummingOptions } from './secure-participant.ts';
@@ -32,7 +33,6 @@ import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../shared/t
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
 import { beginsAgain, notLearning } from '../../ml/training/collapse-detection.ts';
-import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 
 /**
  * `examples` is the number of training examples behind the adapter, which is its weight in the average. `loss` is their mean training loss.
@@ -81,7 +81,7 @@ export type ParticipantOptions<TrainingEvent> = {
 
 export type ParticipantEvent<TrainingEvent> =
   | { readonly kind: 'training'; readonly round: number; readonly event: TrainingEvent }
-  | { readonly kind: 'warning'; readonly code: WarningCode; readonly message: string; readonly round?: number }
+  | Warning
   /** A round was announced. `deadline` is in ISO 8601, UTC. */
   | {
       readonly kind: 'announced';

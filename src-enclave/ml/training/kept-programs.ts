@@ -1,5 +1,6 @@
 // An LRU cache of a model's compiled programs. Each is compiled when it is first requested.
 
+import { markUsed } from '../../common/base/recently-used.ts';
 import type { CompiledProgram, Executor, Program } from '../engine/executor.ts';
 import { isEncoder, type ModelConfig } from '../model/config.ts';
 
@@ -21,15 +22,8 @@ export class ProgramCache {
   }
 
   async compiled(key: string, build: () => Program): Promise<CompiledProgram> {
-    const known = this.#programs.get(key);
-    this.#programs.delete(key);
-    const program = known ?? (await this.#executor.compile(build()));
-    this.#programs.set(key, program);
-    const [oldest] = this.#programs.keys();
-    if (this.#programs.size > this.#capacity && oldest !== undefined) {
-      await this.#programs.get(oldest)?.dispose();
-      this.#programs.delete(oldest);
-    }
+    const program = this.#programs.get(key) ?? (await this.#executor.compile(build()));
+    await markUsed(this.#programs, key, program, this.#capacity)?.dispose();
     return program;
   }
 

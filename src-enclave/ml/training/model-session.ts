@@ -43,6 +43,7 @@ type Prediction = {
 };
 /** `windowLogits` holds each text's logits [windows, classes] before pooling. */
 type OwnPrediction = Prediction & { readonly windowLogits: readonly Float32Array[] };
+type Predict<Result> = (texts: readonly EncodedText[], batchSize: number) => Promise<Result>;
 type Dropout = { readonly seed: number; readonly step: number };
 
 const noDropout: Dropout = { seed: 0, step: 0 };
@@ -53,7 +54,7 @@ const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, {
 
 /** The interface that evaluation and generation need, wherever the model's layers are computed. */
 export type AnsweringModel = Pick<ModelSession, 'definition'> & {
-  readonly predict: (...given: Parameters<ModelSession['predict']>) => Promise<Prediction>;
+  readonly predictor: (parameters: Float32Array, signal?: AbortSignal) => Predict<Prediction>;
   readonly generator: Pick<TextGenerator, 'generate'>;
   /** True for a split model, whose later layers are computed elsewhere. */
   readonly isCut?: boolean;
@@ -301,18 +302,37 @@ export class ModelSession {
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<OwnPrediction> {
-    const [{ words, head }, classes] = [this.definition, this.#classes];
-    const atOnce = isTokenHead(head) ? windowsAtOnce : Math.min(batchSize, fittingTexts(this.definition, texts));
-    const evaluate = (batch: readonly EncodedText[]) => this.#evaluate(batch, atOnce, parameters, signal);
-    const ofTokens = (some: readonly EncodedText[]) => predictTokens(some, { classes, atOnce }, evaluate);
-    if (head.kind === 'languageModel') {
-      const byText = await this.#knownLosses.of(texts, parameters, async (missing) =>
-        splitByText((await ofTokens(missing)).rowLosses, missing, head),
+    return await this.predictor(parameters, signal)(texts, batchSize);
+  }
+
+  /** Works like `predict` for many batches, and identifies the parameters only once. They must not change while the result is in use. */
+  predictor(parameters: Float32Array, signal?: AbortSignal): Predict<OwnPrediction> {
+    const { head } = this.definition;
+    if (!this.#hasTokenLoss) return (texts, batchSize) => this.#predictLabels(texts, batchSize, parameters, signal);
+    const ofTokens = (texts: readonly EncodedText[], atOnce: number) =>
+      predictTokens(texts, { classes: this.#classes, atOnce }, (batch) =>
+        this.#evaluate(batch, atOnce, parameters, signal),
       );
-      const rowLosses = joined(byText);
+    if (head.kind !== 'languageModel') return (texts) => ofTokens(texts, windowsAtOnce);
+    const lossesOf = this.#knownLosses.at(parameters);
+    return async (texts, batchSize) => {
+      const atOnce = Math.min(batchSize, fittingTexts(this.definition, texts));
+      const rowLosses = joined(
+        await lossesOf(texts, async (missing) =>
+          splitByText((await ofTokens(missing, atOnce)).rowLosses, missing, head),
+        ),
+      );
       return { logits: new Float32Array(), rowLosses, batch: { labelled: rowLosses.length }, windowLogits: [] };
-    }
-    if (isTokenHead(head)) return await ofTokens(texts);
+    };
+  }
+
+  async #predictLabels(
+    texts: readonly EncodedText[],
+    batchSize: number,
+    parameters: Float32Array,
+    signal?: AbortSignal,
+  ): Promise<OwnPrediction> {
+    const [{ words }, classes] = [this.definition, this.#classes];
     if (words === null && !texts.some(hasWindows)) {
       const { batch, outputs } = await this.#evaluate(texts, batchSize, parameters, signal);
       const logits = outputs.get('logits') ?? new Float32Array();

@@ -131,7 +131,7 @@ async function* answersOf(
   const { texts, truncated } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
   if (truncated > 0) yield { kind: 'cut', tokens: recipe.maxTokens };
   const encoded = expectDefined(texts[0], 'text');
-  const { logits } = await front.predict([encoded], 1, parameters, signal);
+  const { logits } = await front.predictor(parameters, signal)([encoded], 1);
   // The server has already applied the model's calibration.
   const said = deciderOf(task)({ checkpoint, labels, decision: null }, { text: question, encoded }, logits);
   if (said.kind === 'spans') {

@@ -13,7 +13,7 @@ import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import type { CostRequest, StudyCost } from '../../common/schemas/study/study-cost.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { isGenerative, generatesText } from '../../common/schemas/tasks/index.ts';
+import { generatesText } from '../../common/schemas/tasks/index.ts';
 import { allRowsIn, expectedExtent, type HospitalSize } from '../../ml/recipe/study-course.ts';
 import { studyTraffic, type Traffic } from '../../ml/recipe/study-traffic.ts';
 import { measurePace, sequenceProducts, type Computer } from '../runs/compute/measure-pace.ts';

@@ -10,7 +10,8 @@ type NewPassphrase = {
   readonly take: () => string | null;
 };
 
-export function useNewPassphrase(): NewPassphrase {
+/** @param error A failure to show at the second field while the entries themselves are valid. */
+export function useNewPassphrase(error?: string): NewPassphrase {
   const { t } = useTexts();
   const [first, setFirst] = useState('');
   const [second, setSecond] = useState('');
@@ -28,7 +29,7 @@ export function useNewPassphrase(): NewPassphrase {
         label={t('governance.vault.again')}
         value={second}
         onChange={setSecond}
-        error={isAsked && !isShort && first !== second ? t('governance.vault.different') : undefined}
+        error={isAsked && !isShort && first !== second ? t('governance.vault.different') : error}
       />
     </>
   );

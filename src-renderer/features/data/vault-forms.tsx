@@ -13,7 +13,8 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { Unread } from '../frame/unread.tsx';
 import { ForgottenPassphrase } from './forgotten-passphrase.tsx';
 import { offerRecoverySheet } from './recovery-sheet.tsx';
-import { PassphraseField, minPassphraseLength } from './passphrase-field.tsx';
+import { PassphraseField } from './passphrase-field.tsx';
+import { useNewPassphrase } from './use-new-passphrase.tsx';
 import '../dataset-import/import.css';
 import './data.css';
 
@@ -58,56 +59,40 @@ type VaultFields = {
 export function useVaultFields(): VaultFields {
   const { t } = useTexts();
   const vault = useApp((state) => state.vault);
-  const [first, setFirst] = useState('');
-  const [second, setSecond] = useState('');
-  const [isAsked, setAsked] = useState(false);
+  const [entered, setEntered] = useState('');
   const [isPending, setPending] = useState(false);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const isLocked = vault?.state === 'locked';
   const isNew = vault?.state === 'absent' && !vault.isKeystoreAvailable;
-  const isShort = first.length < minPassphraseLength;
-  const isDifferent = first !== second;
-  const open = async (): Promise<boolean> => {
-    if (vault?.state === 'open') return true;
-    setAsked(true);
-    if (isNew && (isShort || isDifferent)) return false;
-    setPending(true);
-    setFailure(null);
-    try {
-      await api.vault.unlock({ passphrase: isLocked || isNew ? first : null });
-      if (isNew) offerRecoverySheet(true);
-      return true;
-    } catch (error) {
-      setFailure(failureOf(error));
-      return false;
-    } finally {
-      setPending(false);
-    }
-  };
   const error =
     failure === null
       ? undefined
       : failure.code === 'passphrase-wrong'
         ? t('governance.vault.wrong')
         : describeFailure(t, failure).title;
+  const chosen = useNewPassphrase(error);
+  const open = async (): Promise<boolean> => {
+    if (vault?.state === 'open') return true;
+    const passphrase = isNew ? chosen.take() : isLocked ? entered : null;
+    if (isNew && passphrase === null) return false;
+    setPending(true);
+    setFailure(null);
+    try {
+      await api.vault.unlock({ passphrase });
+      if (isNew) offerRecoverySheet(true);
+      return true;
+    } catch (thrown) {
+      setFailure(failureOf(thrown));
+      return false;
+    } finally {
+      setPending(false);
+    }
+  };
   const fields = isLocked ? (
-    <PassphraseField label={t('governance.vault.passphrase')} value={first} onChange={setFirst} error={error} />
+    <PassphraseField label={t('governance.vault.passphrase')} value={entered} onChange={setEntered} error={error} />
   ) : isNew ? (
     <>
-      <div className="field-pair at-top">
-        <PassphraseField
-          label={t('governance.vault.newPassphrase')}
-          value={first}
-          onChange={setFirst}
-          error={isAsked && isShort ? t('governance.vault.short') : undefined}
-        />
-        <PassphraseField
-          label={t('governance.vault.again')}
-          value={second}
-          onChange={setSecond}
-          error={isAsked && !isShort && isDifferent ? t('governance.vault.different') : error}
-        />
-      </div>
+      <div className="field-pair at-top">{chosen.fields}</div>
       <p className="t2 sm">{t('governance.vault.new')}</p>
     </>
   ) : error === undefined ? null : (

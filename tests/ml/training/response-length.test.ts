@@ -28,7 +28,11 @@ function scriptedWriter(): Writer {
     },
   };
   return {
-    session: { definition, generator, predict: () => Promise.reject(new Error('Generation does not predict.')) },
+    session: {
+      definition,
+      generator,
+      predictor: () => () => Promise.reject(new Error('Generation does not predict.')),
+    },
     tokenizer: { ...tokenizer, decode: (ids) => ids.join(' ') },
     parameters: new Float32Array(),
   };

@@ -50,7 +50,7 @@ it.each([
   const { whole, front, parameters } = opened(model, head);
   const texts = tinyTexts(head, 5);
   const expected = await whole.predict(texts, 8, parameters);
-  const given = await front.predict(texts, 8, parameters);
+  const given = await front.predictor(parameters)(texts, 8);
   const labelled = expected.batch.labelled;
   const close = (one: Float32Array, other: Float32Array, count: number): void => {
     for (let at = 0; at < count; at++) expect(one[at]).toBeCloseTo(other[at] ?? Number.NaN, 5);

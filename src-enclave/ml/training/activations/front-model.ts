@@ -87,7 +87,7 @@ export function frontModel(
   return {
     definition,
     isCut: true,
-    predict: async (texts, batchSize, _, signal) => {
+    predictor: (_, signal) => async (texts, batchSize) => {
       const states = await session.hiddenStates(texts, batchSize, cut, parameters, signal);
       const question = { kind: 'predict', texts: texts.map(await textDescriber(sendsWords)) } as const;
       const { tensors } = await ask(question, asHidden(joined(states), hiddenSize), signal);

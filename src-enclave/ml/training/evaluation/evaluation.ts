@@ -134,11 +134,12 @@ export async function judgeModel(
   const all: Float32Array[] = texts.map(() => new Float32Array(0));
   const losses: TextLoss[] = texts.map(() => ({ sum: 0, targets: 0 }));
   let [totalLoss, counted] = [0, 0];
+  const predict = session.predictor(parameters, signal);
   for (const indices of planByMemory(definition, texts, batchSize)) {
     if (signal?.aborted) throw cancellation();
     const batchTexts = indices.map((index) => expectDefined(texts[index], 'text'));
     const atOnce = Math.min(batchSize, fittingTexts(definition, batchTexts));
-    const { logits, rowLosses, batch } = await session.predict(batchTexts, atOnce, parameters, signal);
+    const { logits, rowLosses, batch } = await predict(batchTexts, atOnce);
     for (let row = 0; row < batch.labelled; row++) totalLoss += expectDefined(rowLosses[row], 'loss');
     counted += batch.labelled;
     onBatch();

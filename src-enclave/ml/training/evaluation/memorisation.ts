@@ -18,7 +18,7 @@ const minTexts = { training: 10, unseen: 3 } as const;
 const significance = 0.01;
 const permutations = 2000;
 
-type Predicting = Pick<ModelSession, 'predict' | 'definition'>;
+type Predicting = Pick<ModelSession, 'predictor' | 'definition'>;
 
 /** Returns the losses of each text's labels, which for a generative model are the tokens that it is trained to write. */
 export async function lossesByText(
@@ -28,9 +28,10 @@ export async function lossesByText(
   { signal, onHeartbeat }: ProgressOptions,
 ): Promise<readonly Float32Array[]> {
   const losses: Float32Array[] = [];
+  const predict = session.predictor(parameters, signal);
   for (let start = 0; start < texts.length; start += evaluationBatch) {
     const batch = texts.slice(start, start + evaluationBatch);
-    const { rowLosses } = await session.predict(batch, evaluationBatch, parameters, signal);
+    const { rowLosses } = await predict(batch, evaluationBatch);
     onHeartbeat?.();
     losses.push(...splitByText(rowLosses, batch, session.definition.head));
   }

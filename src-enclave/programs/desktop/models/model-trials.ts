@@ -30,7 +30,7 @@ import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
 import { tryCase, wordsOfCase } from './try-it.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 import { compareRows, rightRows } from '../../../workflows/runs/table/compare-models.ts';
-import { scoringOf, scorableModel } from '../../../workflows/runs/table/table-models.ts';
+import { scoringOf, scorableModel, unseenByModel } from '../../../workflows/runs/table/table-models.ts';
 import { modelUse } from '../../../data/registry/table/model-in-use.ts';
 import { expectUsable } from '../../../ml/model/adapters/unusable-mark.ts';
 
@@ -75,8 +75,8 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
     const data = await storedData();
     const name = findDataset(data, dataset).dataset;
     const model = scorableModel(data, dataRoot, name, { id, from });
-    const trained = model && data.datasets.version(name, model.version).card;
-    return trained && hasTarget(trained.task) ? trained : null;
+    const card = model && data.datasets.version(name, model.version).card;
+    return card && hasTarget(card.task) ? { card, model } : null;
   };
   const predicting = async <T>(
     { id, from }: TriedModel,
@@ -129,19 +129,20 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
           return { summary: expectDefined(summary, 'summary'), saved };
         }),
       rest: async (tried) => {
-        const card = await restOf(tried);
+        const card = (await restOf(tried))?.card;
         return card ? { dataset: card.dataset, title: card.title, isActivelySampled: isActivelySampled(card) } : null;
       },
       predictRest: async ({ dataset, ...tried }) =>
         await predicting(tried, async (model, isTestRun, signal) => {
-          if ((await restOf(tried))?.dataset !== dataset) throw failureFor('option-invalid', 'otherTexts');
+          const rest = await restOf(tried);
+          if (rest?.card.dataset !== dataset) throw failureFor('option-invalid', 'otherTexts');
           const table = new DatasetTable(await storedData(), dataset, nowMs);
-          const { number, isUnseen } = await scoringOf(table.data, dataRoot, dataset, tried);
+          const isUnseen = await unseenByModel(table.data, dataRoot, rest.model);
           const predictor = rowPredictor(model, table.card.form);
           await predictTable(
             table,
             predictor,
-            { ...tried, number, isTestRun },
+            { ...tried, number: rest.model.number, isTestRun },
             { signal, onProgress, isUnseen },
           ).finally(() => emit('datasets.changed', { atMs: nowMs() }));
         }),

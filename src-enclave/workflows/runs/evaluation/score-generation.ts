@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
-import { messagesIn, responseIn } from '../../../data/rows/conversation.ts';
+import { responseIn, saidIn } from '../../../data/rows/conversation.ts';
 import type { Example, TaskDataset } from '../../../data/rows/task-data.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
@@ -38,12 +38,6 @@ function commonestResponse(examples: readonly Example[]): string | null {
   return commonest[1] ?? null;
 }
 
-/** Returns the input as a response. A system prompt is an instruction, and copying it too would weaken this baseline. */
-const copyOf = ({ first }: Example): string =>
-  messagesIn(first)
-    .flatMap(({ role, content }) => (role === 'system' ? [] : [content]))
-    .join('\n\n');
-
 /** Encodes at most `count` evenly spaced examples for generation. Returns an empty list for a classifier and for a form. */
 export async function textsToAnswer(
   dataset: TaskDataset,
@@ -64,7 +58,8 @@ export async function textsToAnswer(
   const commonest = commonestResponse(examples);
   return texts.map((text, at) => ({
     ...text,
-    trivial: { copy: copyOf(expectDefined(test[at], 'row')), commonest },
+    // A system prompt is an instruction, and copying it too would weaken the baseline that repeats the input.
+    trivial: { copy: saidIn(expectDefined(test[at], 'row').first, 'system'), commonest },
   }));
 }
 

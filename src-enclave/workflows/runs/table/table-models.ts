@@ -67,8 +67,13 @@ export const scorableModel = (data: HospitalData, dataRoot: string, dataset: str
 export async function scoringOf(data: HospitalData, dataRoot: string, dataset: string, trained: Trained) {
   const model = scorableModel(data, dataRoot, dataset, trained);
   if (!model) throw failureFor('option-invalid', 'otherTexts');
+  return { number: model.number, isUnseen: await unseenByModel(data, dataRoot, model) };
+}
+
+/** Returns the test for the rows that neither a scorable model nor its parents have seen. */
+export async function unseenByModel(data: HospitalData, dataRoot: string, model: Trained & { readonly run: string }) {
   const parents =
     readSidecar(adapterFolder(folderOfModel(dataRoot, model)))?.provenance?.lineage.flatMap(({ run }) => run ?? []) ??
     [];
-  return { number: model.number, isUnseen: await unseenBy(data, versionsTrainedBy(data, [model.run, ...parents])) };
+  return await unseenBy(data, versionsTrainedBy(data, [model.run, ...parents]));
 }
