@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { spread } from '../../src-enclave/reports/charts/frame.ts';
-import { lineChart } from '../../src-enclave/reports/charts/line.ts';
-import { seriesStyle } from '../../src-enclave/reports/charts/series-style.ts';
+import { blocksHtml } from '../../src-enclave/reports/render/html-blocks.ts';
+import { lineChart, spread } from '../../src-enclave/reports/run/charts/line.ts';
+import { seriesStyle } from '../../src-enclave/reports/run/charts/series-style.ts';
 import { spansOfRounds } from '../../src-enclave/reports/run/exchange.ts';
 import { smooth, smoothingWindow } from '../../src-enclave/reports/run/learning.ts';
 
@@ -60,7 +60,7 @@ describe('lineChart', () => {
 
   it('draws a single point and equal values without an invalid number', () => {
     const series = [{ name: 'Ash', style: seriesStyle(0), points: [{ x: 1, y: 0 }], hasMarkers: true }];
-    const drawn = lineChart({ ...chart, series })?.markup ?? '';
+    const drawn = blocksHtml([lineChart({ ...chart, series })]).markup;
     expect(drawn).toContain('role="img"');
     expect(drawn).not.toMatch(/NaN|Infinity|undefined/u);
   });
@@ -74,7 +74,7 @@ describe('seriesStyle', () => {
   it('tells the first 36 series apart by colour and dash together', () => {
     const looks = Array.from({ length: 36 }, (_, index) => {
       const style = seriesStyle(index);
-      return `${style.className} ${style.dash ?? 'solid'}`;
+      return `${style.colour} ${style.dash.join(' ')}`;
     });
     expect(new Set(looks).size).toBe(36);
   });

@@ -7,7 +7,7 @@ import { factsOfRun } from '../../src-enclave/reports/journal/facts-of-run.ts';
 import { factsOfHospital } from '../../src-enclave/reports/journal/facts-of-study.ts';
 import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
 import { writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/paper-files.ts';
 import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { trainEvents } from '../support/run-events.ts';
 import { scenarioRun } from '../support/screens/scenario-run.ts';

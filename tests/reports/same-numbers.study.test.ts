@@ -14,7 +14,7 @@ import { describeView } from '../../src-enclave/reports/describe-office.ts';
 import { factsOfHospital, factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
 import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
 import { writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/paper-files.ts';
 import { recordStudy } from '../support/federation/recorded-study.ts';
 import { noisyStudy } from '../support/screens/study-views.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
 import { writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/paper-files.ts';
 import { sendsTexts } from '../../src-enclave/reports/sends-texts.ts';
 import { officeSource } from '../support/screens/paper-samples.ts';
 

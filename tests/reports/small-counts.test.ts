@@ -11,7 +11,7 @@ import type { CountView, Figures } from '../../src-enclave/common/schemas/study/
 import { factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
 import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
 import { blocksOf, writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/paper-files.ts';
 import { describeFinding, describeModels } from '../../src-enclave/workflows/runs/release/run-result.ts';
 import { officeSource } from '../support/screens/paper-samples.ts';
 

@@ -16,7 +16,7 @@ import { factsOfRun } from '../../src-enclave/reports/journal/facts-of-run.ts';
 import { factsOfOffice } from '../../src-enclave/reports/journal/facts-of-study.ts';
 import type { PaperFacts } from '../../src-enclave/reports/journal/facts.ts';
 import { blocksOf, writeManuscript } from '../../src-enclave/reports/journal/manuscript.ts';
-import { renderHtml } from '../../src-enclave/reports/journal/render-html.ts';
+import { renderHtml } from '../../src-enclave/reports/journal/paper-files.ts';
 import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { LinearFederation } from '../federation/linear-federation.ts';
 import { officeSource } from '../support/screens/paper-samples.ts';

@@ -11,8 +11,7 @@ import { reportFiles } from '../../common/schemas/study/office.ts';
 import { resultLanguages } from '../../common/i18n/result-numbers.ts';
 import { factsOfOffice, officeSourceFile, type OfficeSource } from '../../reports/journal/facts-of-study.ts';
 import { writeManuscript } from '../../reports/journal/manuscript.ts';
-import { figureFiles, paperExtensions, renderPaper } from '../../reports/journal/paper-files.ts';
-import { renderHtml } from '../../reports/journal/render-html.ts';
+import { figureFiles, paperExtensions, renderHtml, renderPaper } from '../../reports/journal/paper-files.ts';
 import { sha256Hex, sha256OfFile } from '../../common/base/digest.ts';
 
 const makeFolder = async (path: string): Promise<unknown> =>

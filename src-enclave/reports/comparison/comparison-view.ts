@@ -6,11 +6,10 @@ import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
 import { messagesOf } from '../../common/i18n/sentence.ts';
 import type { ComparisonView } from '../../common/ipc/comparison-calls.ts';
 import { areTooFewForVerdict, type Interval } from '../../common/schemas/results/confidence-intervals.ts';
-import { html, Html } from '../render/html-escape.ts';
+import { section, table, type Block } from '../render/blocks.ts';
 import { renderPage } from '../render/page.ts';
 import { svgOf } from '../render/drawing.ts';
 import { drawPanels, type Panel } from '../journal/forest-plot.ts';
-import { card, dataTable, namedNumbers, scrollable } from '../tables.ts';
 import type { MethodResult, MethodResults, PairedScore } from './method-results.ts';
 
 const keptWords = messagesOf('kept');
@@ -120,14 +119,15 @@ export function comparisonView(compared: MethodResults, language: ResultLanguage
 /** Returns a self-contained HTML page. */
 export function comparisonPage({ heads, rows, notes, svg }: ComparisonView, language: ResultLanguage = 'en'): string {
   const { title, page } = comparisonWords[language];
-  const content = html`${dataTable(title, namedNumbers(...heads), rows)} ${scrollable(page.chart, new Html(svg))}
-  ${notes.map((note) => html`<p class="help">${note}</p>`)}`;
+  const blocks: Block[] = [
+    table(title, heads, rows),
+    { kind: 'figure', caption: page.chart, svg },
+    ...notes.map((text): Block => ({ kind: 'remark', text })),
+  ];
   return renderPage({
     title: `SIMULATED – ${title}`,
     language,
-    header: html``,
-    main: html`<h1>${title}</h1>
-      ${card({ id: 'results', heading: page.heading, help: null, content })}`,
-    footer: html``,
+    theme: 'report',
+    blocks: [{ kind: 'title', text: title }, section({ id: 'results', heading: page.heading, blocks })],
   });
 }

@@ -3,7 +3,8 @@
 
 import { linearForm } from '../../common/options/reading.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
-import { linesOf, type Block } from './exhibits.ts';
+import { linesOf } from '../render/blocks.ts';
+import type { Block } from './exhibits.ts';
 import { hasGeneratedText, hasGenerativeModel, type PaperFacts } from './facts.ts';
 import { checklists, type aiItems, type Content, type Item, type Part } from './items.ts';
 import type { Wording } from './wording.ts';

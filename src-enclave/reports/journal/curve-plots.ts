@@ -3,7 +3,7 @@
 import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
 import type { CaseFigures } from '../../common/schemas/results/metrics.ts';
 import type { Curves } from './curves.ts';
-import { figureWidth, ink, line, lineHeight, rectangle, segment, text, wrapped } from '../render/drawing.ts';
+import { figureWidth, ink, line, lineHeight, polygon, rectangle, segment, text, wrapped } from '../render/drawing.ts';
 import type { Drawing, Mark, Point } from '../render/drawing.ts';
 import type { Evaluation } from './facts.ts';
 import { measureText } from './measures.ts';
@@ -20,7 +20,8 @@ const place = (panel: Panel, [x, y]: Point): Point => [
 ];
 const placed = (panel: Panel, points: readonly Point[]): Point[] => points.map((point) => place(panel, point));
 
-const reference = { stroke: ink.grey, isDashed: true };
+const dashed = [4, 3];
+const reference = { stroke: ink.grey, dash: dashed };
 const dot = (at: Point, radius: number, fill: string, stroke = fill): Mark => ({
   kind: 'dot',
   at,
@@ -31,14 +32,9 @@ const dot = (at: Point, radius: number, fill: string, stroke = fill): Mark => ({
 const operatingPoint = (at: Point): Mark => dot(at, 4.5, ink.vermilion, ink.black);
 
 /** Returns the hollow marker of the nth comparator, which is a polygon with n + 3 corners. */
-function comparator([x, y]: Point, index: number): Mark {
-  const corners = index + 3;
-  const turn = (corner: number): number => (2 * Math.PI * corner) / corners;
-  const points = Array.from({ length: corners }, (_, at): Point => [
-    x + 5 * Math.sin(turn(at)),
-    y - 5 * Math.cos(turn(at)),
-  ]);
-  return line(points, { fill: ink.white });
+function comparator(at: Point, index: number): Mark {
+  const radii = Array.from({ length: index + 3 }, () => 5);
+  return polygon(at, radii);
 }
 
 function axes(panel: Panel, letter: string, { say, number }: Wording): Mark[] {
@@ -99,7 +95,7 @@ export function drawCurves(
 ): Drawing {
   const { say } = wording;
   const isBinned = curves.source === 'binned';
-  const curve = { stroke: ink.blue, width: isBinned ? 1 : 1.75, isDashed: isBinned };
+  const curve = { stroke: ink.blue, width: isBinned ? 1 : 1.75, dash: isBinned ? dashed : [] };
   const known = (panel: Panel, points: readonly Point[]): Mark[] =>
     placed(panel, points).map((at) => dot(at, 2.75, ink.blue));
   const diagonal = (panel: Panel): Mark => segment(...place(panel, [0, 0]), ...place(panel, [1, 1]), reference);

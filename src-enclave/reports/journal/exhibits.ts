@@ -7,6 +7,7 @@ import type { Wording } from './wording.ts';
 
 export type Figure = BlockOf<'figure'> & { readonly drawing: Drawing };
 export type Table = BlockOf<'table'>;
+/** The blocks of render/blocks.ts that a manuscript may use. */
 export type Block = Exclude<PaperBlock, { kind: 'figure' }> | Figure;
 
 /** A `Paper` whose figures also have the drawings from which the Word file is made. */
@@ -26,14 +27,10 @@ export const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 /** Returns how the text refers to a table or figure, such as "Table 2". */
 export const nameOf = ({ label, number }: Table | Figure): string => `${label} ${number}`;
 
-/** Returns the paragraphs of a field as they are exported. An empty field has none. */
-export const linesOf = ({ typed, generated }: BlockOf<'field'>): string[] =>
-  (typed ?? generated).split(/\r\n?|\n/u).filter((said) => said.trim() !== '');
-
 export function createExhibits({ say }: Wording) {
   let [tables, figures] = [0, 0];
   return {
-    table: (caption: string, head: string[], rows: string[][], note = '', hasWords = false): Table => ({
+    table: (caption: string, head: string[], rows: string[][], note = '', textColumns = 1): Table => ({
       kind: 'table',
       label: say.table,
       number: ++tables,
@@ -41,7 +38,7 @@ export function createExhibits({ say }: Wording) {
       head,
       rows,
       note,
-      hasWords,
+      textColumns,
     }),
     figure: (name: string, caption: string, drawing: Drawing): Figure => ({
       kind: 'figure',

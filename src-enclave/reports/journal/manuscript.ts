@@ -2,8 +2,9 @@
 
 import type { PaperField, PaperTexts } from '../../common/schemas/results/paper.ts';
 import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
+import { linesOf } from '../render/blocks.ts';
 import { checklistOf } from './checklist.ts';
-import { createExhibits, linesOf, nameOf, paragraph, type Block, type Manuscript } from './exhibits.ts';
+import { createExhibits, nameOf, paragraph, type Block, type Manuscript } from './exhibits.ts';
 import type { PaperFacts } from './facts.ts';
 import { generatedTexts } from './generated-texts.ts';
 import type { Part } from './items.ts';
@@ -59,7 +60,13 @@ export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: 
   }));
   const { name, citation } = checklist;
   const head = [say.columns.item, say.columns.topic, say.columns.section];
-  const table = writing.exhibits.table(say.captions.checklist({ name }), head, checklist.rowsFor(written), '', true);
+  const table = writing.exhibits.table(
+    say.captions.checklist({ name }),
+    head,
+    checklist.rowsFor(written),
+    '',
+    head.length,
+  );
   const appendix = [paragraph(say.checklist({ table: nameOf(table), name, citation })), table];
   const cited = [...blocksOf({ front, sections }), ...appendix].flatMap((block) =>
     block.kind === 'field' ? linesOf(block) : block.kind === 'paragraph' ? block.text : [],

@@ -18,7 +18,8 @@ import type { IStylesOptions } from 'docx';
 import { sumOf } from '../../common/base/sums.ts';
 import { printable } from '../render/html-escape.ts';
 import { widthOf } from '../render/drawing.ts';
-import { linesOf, type Block, type Figure, type Manuscript, type Table as TableBlock } from './exhibits.ts';
+import { linesOf } from '../render/blocks.ts';
+import type { Block, Figure, Manuscript, Table as TableBlock } from './exhibits.ts';
 import { wordFigure } from './word-figure.ts';
 
 /** An A4 page with margins of 25 mm, in twentieths of a point. */
@@ -44,7 +45,7 @@ function captionOf({ kind, label, number, caption }: TableBlock | Figure): Parag
 }
 
 /** Gives each column the width that its cells need. If the page is too narrow for that, the widest columns give way first. */
-function columnWidths({ head, rows, hasWords }: TableBlock): number[] {
+function columnWidths({ head, rows, textColumns }: TableBlock): number[] {
   const needed = head.map((heading, column) => {
     const words = heading.split(' ').map((word) => widthOf(word, true));
     const pixels = Math.max(...words, ...rows.map((row) => widthOf(row[column] ?? '')));
@@ -52,7 +53,7 @@ function columnWidths({ head, rows, hasWords }: TableBlock): number[] {
   });
   // Names wrap before numbers do.
   const [names = 0, ...numbers] = needed;
-  if (!hasWords) needed[0] = Math.min(names, Math.max(minNameWidth, textWidth - sumOf(numbers)));
+  if (textColumns === 1) needed[0] = Math.min(names, Math.max(minNameWidth, textWidth - sumOf(numbers)));
   let limit = Math.max(...needed);
   const limited = (): number[] => needed.map((width) => Math.min(width, limit));
   while (sumOf(limited()) > textWidth) limit *= 0.98;
@@ -61,7 +62,7 @@ function columnWidths({ head, rows, hasWords }: TableBlock): number[] {
 }
 
 function tableOf(block: TableBlock): (Paragraph | Table)[] {
-  const { head, rows, note, hasWords } = block;
+  const { head, rows, note, textColumns } = block;
   const widths = columnWidths(block);
   const rowOf = (cells: readonly string[], index: number): TableRow => {
     const [isHead, isLast] = [index === 0, index === rows.length];
@@ -74,7 +75,7 @@ function tableOf(block: TableBlock): (Paragraph | Table)[] {
           new Paragraph({
             style: 'TableText',
             keepNext,
-            alignment: column === 0 || hasWords ? 'left' : 'right',
+            alignment: column < textColumns ? 'left' : 'right',
             children: [run(cell, { bold: isHead })],
           }),
         ],

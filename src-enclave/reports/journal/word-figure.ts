@@ -21,7 +21,7 @@ const boxOf = (scale: number, left: number, top: number, width: number, height: 
 });
 
 function textShape(mark: TextMark, scale: number): IShapeGroupChildOptions {
-  const { at, text, anchor, isBold = false } = mark;
+  const { at, text, anchor, isBold = false, colour = ink.black } = mark;
   const [[x, y], length] = [at, widthOf(text, isBold) + 4];
   const before = { start: 0, middle: length / 2, end: length }[anchor];
   const size = Math.max(2, Math.floor(2 * pointsPerPixel * fontSize * scale));
@@ -38,7 +38,7 @@ function textShape(mark: TextMark, scale: number): IShapeGroupChildOptions {
       new Paragraph({
         style: 'FigureText',
         alignment: ({ start: 'left', middle: 'center', end: 'right' } as const)[anchor],
-        children: [new TextRun({ text: printable(text), bold: isBold, size, color: hex(ink.black) })],
+        children: [new TextRun({ text: printable(text), bold: isBold, size, color: hex(colour) })],
       }),
     ],
   };
@@ -46,14 +46,14 @@ function textShape(mark: TextMark, scale: number): IShapeGroupChildOptions {
 
 function shapeOf(mark: Mark, scale: number): IShapeGroupChildOptions {
   if (mark.kind === 'text') return textShape(mark, scale);
-  const { stroke, fill, width = 1, isDashed } = mark;
+  const { stroke, fill, width = 1, dash = [] } = mark;
   const paint = {
     fill: fill === undefined ? 'none' : hex(fill),
     line: {
       color: hex(stroke),
       width: pointsPerPixel * width * scale,
       join: 'round',
-      dash: isDashed ? 'dash' : 'solid',
+      dash: dash.length > 0 ? 'dash' : 'solid',
     },
   } as const;
   if (mark.kind === 'dot') {

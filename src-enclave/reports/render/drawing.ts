@@ -1,11 +1,17 @@
-// A figure as a list of lines, dots and texts with literal colours, so that the same figure can be written as SVG and as shapes in a Word
-// file. Lengths are CSS pixels (96 per inch), and the origin is at the top left.
+// A figure or chart as a list of lines, dots and texts, so that it can be written as SVG and as shapes in a Word file. Lengths are CSS
+// pixels (96 per inch), and the origin is at the top left.
 
 import { escapeHtml } from './html-escape.ts';
 
 export type Point = readonly [x: number, y: number];
 
-type Paint = { readonly stroke: string; readonly fill?: string; readonly width?: number; readonly isDashed?: boolean };
+type Paint = {
+  readonly stroke: string;
+  readonly fill?: string;
+  readonly width?: number;
+  /** The lengths of dashes and gaps in turn, as multiples of the line's width. */
+  readonly dash?: readonly number[];
+};
 
 export type TextMark = {
   readonly kind: 'text';
@@ -14,6 +20,8 @@ export type TextMark = {
   readonly text: string;
   readonly anchor: 'start' | 'middle' | 'end';
   readonly isBold?: boolean;
+  /** Without a colour, the text has that of its figure or chart. */
+  readonly colour?: string;
 };
 
 export type Mark =
@@ -24,11 +32,32 @@ export type Mark =
 
 export type Drawing = { readonly width: number; readonly height: number; readonly marks: readonly Mark[] };
 
-/** Blue and vermilion are from the palette of Okabe and Ito, which readers with a colour vision deficiency can tell apart. */
+/**
+ * The literal colours of a figure, which can be saved as a file of its own. Blue and vermilion are from the palette of Okabe and Ito, which
+ * readers with a colour vision deficiency can tell apart.
+ */
 export const ink = { black: '#000000', white: '#FFFFFF', grey: '#767676', blue: '#0072B2', vermilion: '#D55E00' };
+
+/** The colours of a chart, which follow the light or dark theme of its page. They mean nothing outside that page. */
+export const pageInk = {
+  text: 'var(--text)',
+  quiet: 'var(--text-3)',
+  surface: 'var(--surface)',
+  sunken: 'var(--sunken)',
+  accent: 'var(--accent)',
+  rule: 'var(--border-strong)',
+  grid: 'var(--chart-grid)',
+  shared: 'var(--chart-global)',
+  /** There are six colours of series and five textures, each numbered from 1. */
+  series: (number: number): string => `var(--chart-${number})`,
+  texture: (number: number): string => `url(#texture-${number})`,
+};
+
 export const [fontSize, lineHeight] = [12, 16];
 /** The width of the text on an A4 page with margins of 25 mm. */
 export const figureWidth = 600;
+/** The width of a card that takes half of a page's row. */
+export const chartWidth = 520;
 
 export const text = (at: Point, said: string, anchor: TextMark['anchor'] = 'start', isBold = false): TextMark => ({
   kind: 'text',
@@ -65,6 +94,15 @@ export const rectangle = ([x, y]: Point, width: number, height: number, paint: P
     { fill: ink.white, ...paint },
   );
 
+/** Draws a polygon whose corners are at equal angles and at the given distances. The first is at the top, plus `turn` of a full turn. */
+export function polygon([x, y]: Point, radii: readonly number[], paint: Partial<Paint> = {}, turn = 0): Mark {
+  const corners = radii.map((radius, corner): Point => {
+    const angle = 2 * Math.PI * (turn + corner / radii.length);
+    return [x + radius * Math.sin(angle), y - radius * Math.cos(angle)];
+  });
+  return line(corners, { fill: ink.white, ...paint });
+}
+
 const graphemes = new Intl.Segmenter('en');
 const charactersOf = (said: string): string[] => Array.from(graphemes.segment(said), (part) => part.segment);
 
@@ -97,23 +135,29 @@ export function wrapped(said: string, width: number, isBold = false): string[] {
   return [...lines, current];
 }
 
-const short = (value: number): number => Number(value.toFixed(3));
+const figureDecimals = 3;
+const rounded = (value: number, decimals: number): number => Number(value.toFixed(decimals));
 
-export const pathData = ({ points, fill }: Extract<Mark, { kind: 'path' }>): string =>
-  `M ${points.map((point) => point.map(short).join(' ')).join(' L ')}${fill === undefined ? '' : ' Z'}`;
+export function pathData({ points, fill }: Extract<Mark, { kind: 'path' }>, decimals = figureDecimals): string {
+  const written = points.map((point) => point.map((value) => rounded(value, decimals)).join(' '));
+  return `M ${written.join(' L ')}${fill === undefined ? '' : ' Z'}`;
+}
 
-function elementOf(mark: Mark): string {
+/** Returns the SVG element of a mark, with its text escaped and its coordinates rounded to a number of decimal places. */
+export function svgElementOf(mark: Mark, decimals: number): string {
+  const short = (value: number): number => rounded(value, decimals);
   if (mark.kind === 'text') {
     const x = short(mark.at[0]);
     const baseline = short(mark.at[1] + 0.35 * fontSize);
     const weight = mark.isBold ? ' font-weight="bold"' : '';
-    return `<text x="${x}" y="${baseline}" text-anchor="${mark.anchor}"${weight}>${escapeHtml(mark.text)}</text>`;
+    const colour = mark.colour === undefined ? '' : ` fill="${mark.colour}"`;
+    return `<text x="${x}" y="${baseline}" text-anchor="${mark.anchor}"${weight}${colour}>${escapeHtml(mark.text)}</text>`;
   }
-  const { stroke, fill = 'none', width = 1, isDashed } = mark;
-  const dash = isDashed ? ` stroke-dasharray="${4 * width} ${3 * width}"` : '';
-  const paint = `fill="${fill}" stroke="${stroke}" stroke-width="${width}"${dash}`;
+  const { stroke, fill = 'none', width = 1, dash = [] } = mark;
+  const dashes = dash.length === 0 ? '' : ` stroke-dasharray="${dash.map((part) => short(part * width)).join(' ')}"`;
+  const paint = `fill="${fill}" stroke="${stroke}" stroke-width="${width}"${dashes}`;
   return mark.kind === 'path'
-    ? `<path d="${pathData(mark)}" ${paint}/>`
+    ? `<path d="${pathData(mark, decimals)}" ${paint}/>`
     : `<circle cx="${short(mark.at[0])}" cy="${short(mark.at[1])}" r="${short(mark.radius)}" ${paint}/>`;
 }
 
@@ -124,7 +168,7 @@ export function svgOf({ width, height, marks }: Drawing, title: string): string 
     `<svg xmlns="http://www.w3.org/2000/svg" width="${millimetres(width)}" height="${millimetres(height)}" viewBox="0 0 ${width} ${height}" role="img" font-family="Arial, Helvetica, sans-serif" font-size="${fontSize}" fill="${ink.black}" stroke-linejoin="round">`,
     `<title>${escapeHtml(title)}</title>`,
     `<rect width="${width}" height="${height}" fill="${ink.white}"/>`,
-    ...marks.map(elementOf),
+    ...marks.map((mark) => svgElementOf(mark, figureDecimals)),
     '</svg>\n',
   ].join('\n');
 }

@@ -11,8 +11,6 @@ export class Html {
 
 type HtmlValue = string | number | Html | null | readonly HtmlValue[];
 
-export const nothing = new Html('');
-
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',

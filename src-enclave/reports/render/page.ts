@@ -1,56 +1,70 @@
-// Renders the HTML document around a report. It has no scripts, makes no requests, and has one style element that the Content Security
+// Renders a page of blocks as one HTML file. It has no scripts, makes no requests, and has one style element that the Content Security
 // Policy allows by its hash. All content is already escaped by `html`, so the policy is a second line of defence.
 
 import { createHash } from 'node:crypto';
+import type { Blocks } from './blocks.ts';
+import { blocksHtml } from './html-blocks.ts';
 import { html, Html } from './html-escape.ts';
-import { fontFace } from './theme/font.ts';
-import { contentCss } from './theme/content-css.ts';
-import { layoutCss } from './theme/layout-css.ts';
-import { tokensCss } from './theme/tokens-css.ts';
+import { arch, textures } from './html-symbols.ts';
+import { styleSheetOf, type Theme } from './theme/themes.ts';
+
+/** The bar above a page. `mark` is shown at its right end. */
+type Masthead = { readonly subtitle: string; readonly mark: string | null };
+
+/** The bar below a page, which says what is inside and outside this computer, like the app's boundary bar. */
+type Boundary = Readonly<Record<'inside' | 'insideText' | 'gate' | 'outside' | 'outsideText', string>>;
 
 export type Page = {
   readonly title: string;
-  readonly language?: string;
-  readonly header: Html;
-  readonly main: Html;
-  readonly mainClass?: string;
-  readonly footer: Html;
-  /** CSS in addition to the styles that all pages share. */
-  readonly css?: string;
+  readonly language: string;
+  readonly theme: Theme;
+  readonly masthead?: Masthead;
+  readonly blocks: Blocks;
+  readonly boundary?: Boundary;
 };
+
+function mastheadOf({ subtitle, mark }: Masthead): Html {
+  return html`<header class="page-head">
+    <p class="brand">${arch}<b>Cloister</b><span>${subtitle}</span></p>
+    ${mark === null ? null : html`<span class="quiet">${mark}</span>`}
+  </header>`;
+}
+
+function boundaryOf({ inside, insideText, gate, outside, outsideText }: Boundary): Html {
+  return html`<footer class="boundary">
+    <p>
+      ${arch}<span><b>${inside}</b> ${insideText}</span>
+    </p>
+    <p class="gate"><b>${gate}</b></p>
+    <p>
+      <span><b>${outside}</b> ${outsideText}</span>
+    </p>
+  </footer>`;
+}
 
 function policyFor(css: string): string {
   const hash = createHash('sha256').update(css).digest('base64');
   return `default-src 'none'; style-src 'sha256-${hash}'; font-src data:; base-uri 'none'; form-action 'none'`;
 }
 
-/** Returns one self-contained HTML file with the given style sheet and no other. */
-export function renderDocument(page: { title: string; language: string; css: string; body: Html }): string {
+/** Returns one self-contained HTML file. */
+export function renderPage({ title, language, theme, masthead, blocks, boundary }: Page): string {
+  const css = styleSheetOf(theme);
   const { markup } = html`<!doctype html>
-    <html lang="${page.language}">
+    <html lang="${language}">
       <head>
         <meta charset="utf-8" />
-        <meta http-equiv="Content-Security-Policy" content="${policyFor(page.css)}" />
+        <meta http-equiv="Content-Security-Policy" content="${policyFor(css)}" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <meta name="color-scheme" content="light dark" />
-        <title>${page.title}</title>
-        ${new Html(`<style>${page.css}</style>`)}
+        <title>${title}</title>
+        ${new Html(`<style>${css}</style>`)}
       </head>
       <body>
-        ${page.body}
+        ${masthead ? mastheadOf(masthead) : null}
+        <main>${theme === 'report' ? textures : null}${blocksHtml(blocks)}</main>
+        ${boundary ? boundaryOf(boundary) : null}
       </body>
     </html> `;
   return markup;
-}
-
-/** Returns one self-contained HTML file in Cloister's own design. */
-export function renderPage(page: Page): string {
-  return renderDocument({
-    title: page.title,
-    language: page.language ?? 'en',
-    css: [tokensCss, fontFace(), layoutCss, contentCss, page.css ?? ''].join('\n'),
-    body: html`${page.header}
-      <main class="${page.mainClass ?? ''}">${page.main}</main>
-      ${page.footer}`,
-  });
 }

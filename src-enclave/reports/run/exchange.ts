@@ -2,12 +2,11 @@
 // charts group consecutive ones to stay readable, while the tables list every round.
 
 import { sumBy } from '../../common/base/sums.ts';
-import { stackedBars, type StackedRow } from '../charts/bars.ts';
-import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
+import { stackedBars, type StackedRow } from './charts/bars.ts';
+import { areaSwatch, seriesStyle, restStyle } from './charts/series-style.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
-import { html, type Html } from '../render/html-escape.ts';
+import { folded, section, table, type Block, type Series } from '../render/blocks.ts';
 import { bytesOf, sentIn, nameOf, type RunView } from './run-view.ts';
-import { card, dataTable, legend, namedNumbers, numberColumn, tableUnder, textColumn } from '../tables.ts';
 
 const maxRows = 14;
 
@@ -30,12 +29,12 @@ const totalOf = (parts: StackedRow['parts']): number => sumBy(parts, ({ value })
 
 const isIn = (span: Span, round: number | null): boolean => round !== null && round >= span.first && round <= span.last;
 
-function hospitalItems(view: RunView): { readonly swatch: Html; readonly name: string }[] {
+function hospitalItems(view: RunView): Series[] {
   return view.hospitals.map((hospital, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: hospital.name }));
 }
 
 /** Renders the bytes per round and hospital, in both directions. Returns null if nothing was exchanged. */
-export function bytesCard(view: RunView): Html | null {
+export function bytesCard(view: RunView): Block | null {
   if (view.exchanged.length === 0) return null;
   const { numbers } = view;
   const { exchange: say, learning, hospitals } = view.say;
@@ -59,25 +58,26 @@ export function bytesCard(view: RunView): Html | null {
     formatTick: numbers.bytes,
   });
   if (chart === null) return null;
-  const table = dataTable(
+  const byRound = table(
     say.perHospital,
-    [textColumn(learning.columns.round), textColumn(hospitals.hospital), ...[say.sent, say.received].map(numberColumn)],
+    [learning.columns.round, hospitals.hospital, say.sent, say.received],
     view.exchanged.map((one) => [
       numbers.count(one.round),
       nameOf(one.hospital, view.language),
       numbers.count(one.bytesUp),
       numbers.count(one.bytesDown),
     ]),
+    2,
   );
   const what = sentIn(view);
   // The warning that texts can be recovered is shown for hidden states, and for gradients without differential privacy.
   const isHidden = what === 'adapters' || (what === 'gradients' && view.plan.privacy !== undefined);
   const readable = isHidden ? [] : [say.readable[what]];
-  return card({
+  return section({
     id: 'bytes',
     heading: say.bytes,
     help: [say.help[what]({ up, down }), ...readable].join(' '),
-    content: html`${legend(hospitalItems(view))}${chart}${tableUnder(view, table)}`,
+    blocks: [{ kind: 'legend', series: hospitalItems(view) }, chart, folded(view.say.page.table, byRound)],
   });
 }
 
@@ -85,7 +85,7 @@ export function bytesCard(view: RunView): Html | null {
  * Renders each round's duration, split into the hospitals' training and the rest (aggregation, testing). Returns null if no round has
  * finished.
  */
-export function timelineCard(view: RunView): Html | null {
+export function timelineCard(view: RunView): Block | null {
   if (view.rounds.length === 0) return null;
   const { numbers } = view;
   const { exchange: say, learning, hospitals } = view.say;
@@ -117,9 +117,9 @@ export function timelineCard(view: RunView): Html | null {
     formatTick: written,
   });
   if (chart === null) return null;
-  const table = dataTable(
+  const byRound = table(
     hospitals.rounds,
-    namedNumbers(learning.columns.round, hospitals.title, learning.loss, view.say.figures.time),
+    [learning.columns.round, hospitals.title, learning.loss, view.say.figures.time],
     view.rounds.map((round) => [
       numbers.count(round.round),
       numbers.count(round.hospitals),
@@ -127,10 +127,11 @@ export function timelineCard(view: RunView): Html | null {
       written(round.seconds),
     ]),
   );
-  return card({
+  const series = [...(isServers ? [] : hospitalItems(view)), rest];
+  return section({
     id: 'timeline',
     heading: say.timeline,
     help: isServers ? say.timelineHelpServer : say.timelineHelp,
-    content: html`${legend([...(isServers ? [] : hospitalItems(view)), rest])}${chart}${tableUnder(view, table)}`,
+    blocks: [{ kind: 'legend', series }, chart, folded(view.say.page.table, byRound)],
   });
 }

@@ -1,11 +1,10 @@
 // Compares the hospitals: federated against local-only results, their label distributions, and one row of numbers for each.
 
 import { sumBy, sumOf } from '../../common/base/sums.ts';
-import { groupedBars, stackedBars, type Bar, type BarGroup } from '../charts/bars.ts';
-import { areaSwatch, lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
-import { html, type Html } from '../render/html-escape.ts';
+import { barSwatch, groupedBars, stackedBars, type Bar, type BarGroup } from './charts/bars.ts';
+import { areaSwatch, lineSwatch, seriesStyle, sharedStyle, type SeriesStyle } from './charts/series-style.ts';
+import { folded, section, strong, table, type Block, type Text } from '../render/blocks.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from './run-view.ts';
-import { card, dataTable, legend, namedNumbers, tableUnder, type Cell } from '../tables.ts';
 import { caseMessages } from '../../common/i18n/case-messages.ts';
 import type { ComparedMeasure } from '../../common/schemas/results/metrics.ts';
 import { compareWithLocalOnly, type Comparison } from '../../common/schemas/results/run-finding.ts';
@@ -78,11 +77,7 @@ function meanScores(view: RunView): Score {
   };
 }
 
-const barStyles = [
-  ['alone', 'bar-alone'],
-  ['together', 'bar-together'],
-  ['pooled', 'bar-pooled'],
-] as const;
+const models = ['alone', 'together', 'pooled'] as const;
 
 function scoreFormat(view: RunView): (value: number) => string {
   const { perplexity, scaleOf } = resultNumbers(view.language);
@@ -90,14 +85,14 @@ function scoreFormat(view: RunView): (value: number) => string {
 }
 
 function barsOf(score: Score, format: (value: number) => string): readonly Bar[] {
-  return barStyles.flatMap(([key, className]) => {
-    const value = score[key];
-    return value === null ? [] : [{ className, value, label: format(value) }];
+  return models.flatMap((model) => {
+    const value = score[model];
+    return value === null ? [] : [{ model, value, label: format(value) }];
   });
 }
 
 /** Renders bars for each hospital and for their mean. Returns null if there is neither a local-only nor a centralised result. */
-export function comparisonCard(view: RunView): Html | null {
+export function comparisonCard(view: RunView): Block | null {
   const mean = meanScores(view);
   if (mean.alone === null && mean.pooled === null) return null;
   const { numbers } = view;
@@ -118,15 +113,11 @@ export function comparisonCard(view: RunView): Html | null {
   const groups: BarGroup[] = all.map((score) => ({ name: score.name, bars: barsOf(score, format) }));
   const values = groups.flatMap((group) => group.bars.map((bar) => bar.value));
   const name = isGeneration ? say.perplexity : measureName(view);
-  const barNames = barStyles.map(([key, className]) => [key, className, say.bars[key]] as const);
   const chart = groupedBars({
     id: 'comparison-chart',
     title: `${say.comparison}, ${name}`,
-    description: all
-      .map(
-        (score) =>
-          `${score.name}: ${barNames.flatMap(([key, , label]) => (score[key] === null ? [] : [`${label} ${format(score[key])}`])).join(', ')}.`,
-      )
+    description: groups
+      .map((one) => `${one.name}: ${one.bars.map(({ model, label }) => `${say.bars[model]} ${label}`).join(', ')}.`)
       .join(' '),
     groups,
     max: isGeneration ? Math.max(...values) : 1,
@@ -134,28 +125,23 @@ export function comparisonCard(view: RunView): Html | null {
       isGeneration || comparedBy(view) === 'auroc' ? numbers.number(value) : numbers.percent(value, 0),
   });
   if (chart === null) return null;
-  const shown = barNames.filter(([key]) => all.some((score) => score[key] !== null));
-  const table = dataTable(
+  const shown = models.filter((model) => all.some((score) => score[model] !== null));
+  const byHospital = table(
     `${say.comparison}, ${name}`,
-    namedNumbers(say.hospital, ...shown.map(([, , label]) => label)),
-    all.map((score) => [score.name, ...shown.map(([key]) => (score[key] === null ? '–' : format(score[key])))]),
+    [say.hospital, ...shown.map((model) => say.bars[model])],
+    all.map((score) => [score.name, ...shown.map((model) => (score[model] === null ? '–' : format(score[model])))]),
   );
-  const swatches = shown.map(([, className, label]) => ({
-    swatch: html`<svg class="swatch" width="14" height="12" viewBox="0 0 14 12" aria-hidden="true">
-      <rect class="${className}" x="1" y="1" width="12" height="10" rx="2" />
-    </svg>`,
-    name: label,
-  }));
-  return card({
+  const series = shown.map((model) => ({ swatch: barSwatch(model), name: say.bars[model] }));
+  return section({
     id: 'comparison',
     heading: say.comparison,
     help: `${say.comparisonHelp({ name })}${isWeighted ? say.weighted : ''}${isGeneration ? say.lower : ''}${view.plan.privacy === undefined ? '' : say.besideNoise}`,
-    content: html`${legend(swatches)}${chart}${tableUnder(view, table)}`,
+    blocks: [{ kind: 'legend', series }, chart, folded(view.say.page.table, byHospital)],
   });
 }
 
 /** Renders each hospital's label distribution, which shows how much the hospitals differ. */
-export function labelsCard(view: RunView): Html | null {
+export function labelsCard(view: RunView): Block | null {
   const { numbers } = view;
   const { hospitals: say } = view.say;
   const { labels } = view.plan.data;
@@ -187,34 +173,34 @@ export function labelsCard(view: RunView): Html | null {
     formatTick: (value) => numbers.percent(value, 0),
   });
   if (chart === null) return null;
-  const table = dataTable(
+  const byHospital = table(
     say.labels,
-    namedNumbers(say.hospital, ...labels, say.examples),
+    [say.hospital, ...labels, say.examples],
     hospitals.map((hospital) => [
       hospital.name,
       ...labels.map((_, index) => numbers.count(hospital.labelCounts[index] ?? 0)),
       numbers.count(hospital.examples),
     ]),
   );
-  return card({
+  const series = labels.map((name, index) => ({ swatch: areaSwatch(seriesStyle(index)), name }));
+  return section({
     id: 'labels',
     heading: say.labels,
     help: say.labelsHelp,
-    content: html`${legend(labels.map((label, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: label })))}${chart}${tableUnder(view, table)}`,
+    blocks: [{ kind: 'legend', series }, chart, folded(view.say.page.table, byHospital)],
   });
 }
 
 /** Renders a table with one row for each hospital and one for all of them. */
-export function hospitalsCard(view: RunView): Html | null {
+export function hospitalsCard(view: RunView): Block | null {
   if (view.hospitals.length === 0) return null;
   const { numbers } = view;
   const { hospitals: say } = view.say;
   const format = scoreFormat(view);
   const write = (value: number | null): string => (value === null ? '–' : format(value));
-  const named = (style: ReturnType<typeof seriesStyle>, name: string): Html =>
-    html`<span class="named">${lineSwatch(style)}<bdi>${name}</bdi></span>`;
+  const named = (style: SeriesStyle, name: string): Text => ({ kind: 'series', swatch: lineSwatch(style), name });
   const rounds = view.plan.federation?.rounds ?? 0;
-  const rows: Cell[][] = view.hospitals.map((hospital, index) => {
+  const rows: Text[][] = view.hospitals.map((hospital, index) => {
     const isOwn = (one: { readonly hospital: string }): boolean => one.hospital === hospital.id;
     const { up, down } = bytesOf(view.exchanged.filter(isOwn));
     const { alone, together, difference } = compared(view, hospital.id);
@@ -223,7 +209,7 @@ export function hospitalsCard(view: RunView): Html | null {
       numbers.count(hospital.examples),
       say.roundsOf({ done: view.contributions.filter(isOwn).length, planned: rounds }),
       write(alone),
-      html`<b>${write(together)}</b>`,
+      strong(write(together)),
       difference,
       numbers.bytes(up),
       numbers.bytes(down),
@@ -236,7 +222,7 @@ export function hospitalsCard(view: RunView): Html | null {
     numbers.count(sumBy(view.hospitals, ({ examples }) => examples)),
     numbers.count(view.rounds.length),
     write(mean.alone),
-    html`<b>${write(mean.together)}</b>`,
+    strong(write(mean.together)),
     mean.difference,
     numbers.bytes(all.up),
     numbers.bytes(all.down),
@@ -253,12 +239,10 @@ export function hospitalsCard(view: RunView): Html | null {
     say.sent,
     say.received,
   ];
-  const table = dataTable(say.title, namedNumbers(...heads), rows, 'with-total');
-  return card({
+  return section({
     id: 'hospitals',
     heading: say.title,
     help: `${say.help({ count: view.hospitals.length })}${comparedBy(view) === 'accuracy' ? '' : ` ${measureName(view)}.`}`,
-    content: table,
-    className: 'card-table',
+    blocks: [{ ...table(say.title, heads, rows), hasTotal: true }],
   });
 }

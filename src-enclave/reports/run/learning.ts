@@ -6,13 +6,12 @@ import { scoreBy } from '../../common/schemas/results/case-figures.ts';
 import { caseMessages } from '../../common/i18n/case-messages.ts';
 import type { Metrics } from '../../common/schemas/results/run-events.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
-import { lineChart, type LineSeries, type Point, type ReferenceLine } from '../charts/line.ts';
-import { lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
+import { lineChart, maxNamedLines, type LineSeries, type Point, type ReferenceLine } from './charts/line.ts';
+import { lineSwatch, seriesStyle, sharedStyle } from './charts/series-style.ts';
 import { compareWithLocalOnly } from '../../common/schemas/results/run-finding.ts';
-import { html, nothing, type Html } from '../render/html-escape.ts';
+import { folded, section, table, type Block } from '../render/blocks.ts';
 import type { EvaluationEvent, EventOf } from '../run-history.ts';
 import { mainTest, measureIn, nameOf, scoreOf, type RunView } from './run-view.ts';
-import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 
 const maxPointsPerLine = 150;
@@ -105,7 +104,7 @@ function hasRounds(view: RunView): boolean {
 }
 
 /** Renders the score curve on the validation or test set. Returns null if there are fewer than two measurements. */
-export function scoreCard(view: RunView): Html | null {
+export function scoreCard(view: RunView): Block | null {
   const { numbers } = view;
   const { learning: say, figures } = view.say;
   const isGeneration = isGenerative(view.plan.data.task);
@@ -152,28 +151,27 @@ export function scoreCard(view: RunView): Html | null {
   const rows = drawn.flatMap((one) => one.points.map((point) => [numbers.count(point.x), one.name, format(point.y)]));
   const referenceRows = lines.map((line) => ['–', say.onTestRows({ name: line.name }), format(line.value)]);
   const { columns } = say;
-  const table = dataTable(
-    say.per({ name, unit }),
-    [textColumn(hasRounds(view) ? columns.round : columns.step), textColumn(say.model), numberColumn(name)],
-    [...rows, ...referenceRows],
-  );
+  const head = [hasRounds(view) ? columns.round : columns.step, say.model, name];
+  const scores = table(say.per({ name, unit }), head, [...rows, ...referenceRows], 2);
   const ofHospitals = drawn.length > 1 ? say.ownModels : '';
   const measured = hasRounds(view) ? `${say.sharedModel}${ofHospitals}` : say.oneModel;
   const checkpoint = view.result?.checkpoint;
   const kept = checkpoint === undefined ? '' : ` ${say.checkpoint({ epoch: String(checkpoint.epoch) })}`;
-  return card({
+  return section({
     id: 'score',
     heading: name,
     help: `${measured}${say.measuredOn({ split })}${lines.length > 0 ? say.dotted : ''}.${kept}`,
-    content: html`${chart}${drawn.length > 9 ? legendOf(drawn) : nothing}${tableUnder(view, table)}`,
+    blocks: [chart, legendOf(drawn), folded(view.say.page.table, scores)],
   });
 }
 
-function legendOf(series: readonly LineSeries[]): Html {
-  return legend(series.map((one) => ({ swatch: lineSwatch(one.style), name: one.name })));
+/** Returns null if the chart names the lines at their ends. */
+function legendOf(series: readonly LineSeries[]): Block | null {
+  if (series.length <= maxNamedLines) return null;
+  return { kind: 'legend', series: series.map(({ style, name }) => ({ swatch: lineSwatch(style), name })) };
 }
 
-function lossTable(view: RunView, heldOut: readonly Point[]): Html {
+function lossTable(view: RunView, heldOut: readonly Point[]): Block {
   const { numbers } = view;
   const { learning: say } = view.say;
   const groups = Map.groupBy(
@@ -204,17 +202,15 @@ function lossTable(view: RunView, heldOut: readonly Point[]): Html {
     numbers.number(point.y, 3),
     '–',
   ]);
-  return dataTable(
-    say.loss,
-    [
-      textColumn(hasRounds(view) ? say.columns.round : say.columns.step),
-      textColumn(say.columns.where),
-      numberColumn(say.columns.steps),
-      numberColumn(say.meanLoss),
-      numberColumn(say.lastStep),
-    ],
-    [...rows, ...heldOutRows],
-  );
+  const { columns } = say;
+  const head = [
+    hasRounds(view) ? columns.round : columns.step,
+    columns.where,
+    columns.steps,
+    say.meanLoss,
+    say.lastStep,
+  ];
+  return table(say.loss, head, [...rows, ...heldOutRows], 2);
 }
 
 function meanLosses({ rounds }: RunView): readonly Point[] {
@@ -224,7 +220,7 @@ function meanLosses({ rounds }: RunView): readonly Point[] {
 /**
  * Renders the training loss of each hospital (or of the single model) and the validation or test loss. Returns null if there are no steps.
  */
-export function lossCard(view: RunView): Html | null {
+export function lossCard(view: RunView): Block | null {
   const { numbers } = view;
   const { learning: say } = view.say;
   const steps = view.steps.filter((step) => step.setting === mainSetting(view) && reportedLoss(step.loss) !== null);
@@ -265,11 +261,11 @@ export function lossCard(view: RunView): Html | null {
   });
   if (chart === null) return null;
   const smoothed = window > 1 ? say.smoothed({ steps: window }) : '';
-  return card({
+  return section({
     id: 'loss',
     heading: say.loss,
     help: `${say.lossHelp}${smoothed}${evaluated.length > 0 ? say.thickHeldOut : say.thickMean}`,
-    content: html`${chart}${series.length > 9 ? legendOf(series) : nothing}${tableUnder(view, lossTable(view, heldOut))}`,
+    blocks: [chart, legendOf(series), folded(view.say.page.table, lossTable(view, heldOut))],
   });
 }
 

@@ -4,28 +4,23 @@ import { adapterName } from '../adapter-name.ts';
 import { largeFigures, sayScore } from '../../common/i18n/case-messages.ts';
 import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
 import { resultNumbers } from '../../common/i18n/finding-messages.ts';
-import { findMain } from './findings.ts';
+import { findMain, type Finding } from './findings.ts';
 import { formatMoment } from '../format.ts';
-import { html, type Html } from '../render/html-escape.ts';
+import type { Block, Headline, KeyFigure } from '../render/blocks.ts';
 import { macroF1OfOccurring } from '../../ml/training/evaluation/confusion.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from './run-view.ts';
 import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { formMessages } from '../../common/i18n/form-messages.ts';
 import { linearForm } from '../../common/options/reading.ts';
 
-const hatchMark = html`<svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
-  <rect class="mark-ground" x="1.4" y="1.4" width="13.2" height="13.2" rx="2" />
-  <path class="mark-lines" d="M2 7.5 7.5 2M2.3 12.7 12.7 2.3M5.5 14 14 5.5M10.5 14l3.5-3.5" />
-</svg>`;
-
 /** Renders the title, a summary of the run and, for a simulation, its tag. */
-export function titleBlock(view: RunView): Html {
+export function titleBlock(view: RunView): Block {
   const { plan, say, language } = view;
   const { title } = say;
   const isSimulated = plan.command === 'simulate';
   const tags = [
-    isSimulated ? html`<span class="tag tag-simulated">${hatchMark}${title.simulatedMark}</span>` : null,
-    view.result === null ? html`<span class="tag tag-caution">${title.notFinished}</span>` : null,
+    ...(isSimulated ? [{ tone: 'simulated', text: title.simulatedMark } as const] : []),
+    ...(view.result === null ? [{ tone: 'caution', text: title.notFinished } as const] : []),
   ];
   const federation = plan.federation;
   const facts = [
@@ -37,38 +32,29 @@ export function titleBlock(view: RunView): Html {
     title.seed({ seed: String(plan.seed) }),
     title.started({ at: formatMoment(view.startedAt, language) }),
   ].filter((fact) => fact !== null);
-  return html`<div class="title">
-    <p class="crumbs">
-      ${isSimulated ? title.simulation : title.training} › ${specOf(plan.data.task).words[view.language].name}
-    </p>
-    <h1><bdi>${plan.data.name}</bdi> ${tags}</h1>
-    <p class="facts">${facts.join(' · ')}</p>
-  </div>`;
+  const kicker = `${isSimulated ? title.simulation : title.training} › ${specOf(plan.data.task).words[language].name}`;
+  return { kind: 'title', kicker, text: plan.data.name, tags, facts: facts.join(' · ') };
 }
 
-export function simulatedBanner({ plan, say }: RunView): Html | null {
+export function simulatedBanner({ plan, say }: RunView): Block | null {
   if (plan.command !== 'simulate') return null;
-  return html`<div class="banner">
-    <span class="hatch">${hatchMark}</span>
-    <p><b>${say.title.banner}</b> ${say.title.bannerText}</p>
-  </div>`;
+  return { kind: 'notice', text: say.title.banner, detail: say.title.bannerText, isHatched: true };
 }
 
-export function headline(view: RunView): Html {
-  const finding = findMain(view);
-  return html`<section class="card headline headline-${finding.verdict}" aria-labelledby="headline">
-    <div class="figure">
-      <p class="figure-value">${finding.figure}</p>
-      <p class="figure-label">${finding.figureLabel}</p>
-    </div>
-    <div class="finding">
-      <h2 id="headline">${finding.sentence}</h2>
-      ${[finding.detail, ...(finding.more ?? [])].map((line) => html`<p>${line}</p>`)}
-    </div>
-  </section>`;
-}
+const tones: Readonly<Record<Finding['verdict'], Headline['tone']>> = {
+  gain: 'good',
+  few: 'neutral',
+  noGain: 'neutral',
+  measured: 'neutral',
+  guessing: 'caution',
+  worse: 'caution',
+  unfinished: 'caution',
+};
 
-type KeyFigure = { readonly name: string; readonly value: string; readonly note: string };
+export function headline(view: RunView): Block {
+  const { verdict, figure, figureLabel, sentence, detail, more = [] } = findMain(view);
+  return { kind: 'headline', tone: tones[verdict], figure, figureLabel, sentence, details: [detail, ...more] };
+}
 
 function scoreFigures(view: RunView): readonly KeyFigure[] {
   const main = mainTest(view);
@@ -126,7 +112,7 @@ function pooledFigure(view: RunView): KeyFigure | null {
   };
 }
 
-export function keyFigures(view: RunView): Html | null {
+export function keyFigures(view: RunView): Block | null {
   const { numbers } = view;
   const say = view.say.figures;
   const figures: KeyFigure[] = [...scoreFigures(view)];
@@ -148,15 +134,5 @@ export function keyFigures(view: RunView): Html | null {
       value: numbers.preciseDuration(view.result.seconds * 1000),
       note: say.memory({ size: view.result.peakMemoryBytes }),
     });
-  if (figures.length === 0) return null;
-  return html`<dl class="card figures" aria-label="${say.label}">
-    ${figures.map(
-      (figure) =>
-        html`<div>
-          <dt>${figure.name}</dt>
-          <dd class="value">${figure.value}</dd>
-          <dd class="note">${figure.note}</dd>
-        </div>`,
-    )}
-  </dl>`;
+  return figures.length === 0 ? null : { kind: 'keyFigures', label: say.label, figures };
 }

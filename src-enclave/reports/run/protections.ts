@@ -1,12 +1,16 @@
-// Renders whose rows a run was allowed to use and, for a simulation, how the hospitals' connections and updates were protected.
+// Shows whose rows a run was allowed to use, how a simulation protected the hospitals' connections and updates, and what differential
+// privacy guarantees.
 
 import { sayConsent } from '../../common/i18n/consent-share-messages.ts';
 import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import { renderNote } from '../../common/i18n/note-messages.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
+import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.ts';
+import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import { html, type Html } from '../render/html-escape.ts';
-import type { RunView } from './run-view.ts';
-import { card } from '../tables.ts';
+import { describePrivacy } from '../describe-privacy.ts';
+import { folded, paragraphs, section, table, type Block } from '../render/blocks.ts';
+import { nameOf, type RunView } from './run-view.ts';
 
 function consentLines({ plan: { data }, sampleConsent, language, say }: RunView): readonly string[] {
   // A run's folder holds no counts of a registered dataset's refusals.
@@ -24,12 +28,39 @@ function simulationLines({ plan: { federation }, protections, say: { protections
   ];
 }
 
-export function protectionsCard(view: RunView): Html {
+export function protectionsCard(view: RunView): Block {
   const lines = [...consentLines(view), ...simulationLines(view)];
-  return card({
-    id: 'protections',
-    heading: view.say.protections.title,
-    help: null,
-    content: html`${lines.map((line) => html`<p>${line}</p>`)}`,
+  return section({ id: 'protections', heading: view.say.protections.title, blocks: paragraphs(lines) });
+}
+
+/** Returns null for a run without differential privacy. */
+export function privacyCard(view: RunView): Block | null {
+  const { plan, say, numbers } = view;
+  const { privacy } = plan;
+  const noise = plannedNoise(plan);
+  if (privacy === undefined || noise === null) return null;
+  const { title, help, byParty, columns, allRows } = say.people;
+  const parties = table(
+    byParty,
+    [say.learning.columns.where, columns.people, columns.steps, columns.sampleRate, columns.noise],
+    Object.entries(privacy.parties).map(([party, { people, steps, sampleRate, noiseMultiplier }]) => [
+      party === 'train' || decodePlan(plan).split ? allRows : nameOf(party, view.language),
+      numbers.count(people),
+      numbers.count(steps),
+      numbers.percent(sampleRate),
+      numbers.significant(noiseMultiplier),
+    ]),
+  );
+  const labels = plan.adapter.describedLabels;
+  const lines = [
+    describePrivacy(privacy, plan.adapter.from, say.people),
+    renderMessage(costSentence(...noise), view.language),
+    ...(labels ? [renderMessage(sentence('noise.described', { labels }), view.language)] : []),
+  ];
+  return section({
+    id: 'people',
+    heading: title,
+    help,
+    blocks: [...paragraphs(lines), folded(say.page.table, parties)],
   });
 }

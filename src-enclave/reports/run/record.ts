@@ -4,10 +4,9 @@ import { integerBits, type Arithmetic, plannedRecipe } from '../../common/schema
 import { renderWarning } from '../../common/i18n/warning-messages.ts';
 import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
-import { html, type Html } from '../render/html-escape.ts';
+import { group, paragraphs, section, strong, type Block, type Definition, type Text } from '../render/blocks.ts';
 import { combinedBy, nameOf, type RunView } from './run-view.ts';
 import { describeSplit } from '../report-messages.ts';
-import { card, definitions, type Definition } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';
 import { renderMessage } from '../../common/i18n/sentence.ts';
 import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
@@ -17,20 +16,17 @@ import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 type Rows = readonly Definition[];
 
-const group = (heading: string, rows: Rows): Html =>
-  html`<div class="group">
-    <h3>${heading}</h3>
-    ${definitions(rows)}
-  </div>`;
+const termsUnder = (heading: string, rows: Rows): Block =>
+  section({ heading, blocks: [{ kind: 'definitions', rows }] });
 
-const hash = (value: string, { numbers }: RunView): Html => html`<code title="${value}">${numbers.hash(value)}</code>`;
+const hash = (full: string, { numbers }: RunView): Text => ({ kind: 'code', text: numbers.hash(full), full });
 
-function modelGroup(view: RunView): Html {
+function modelGroup(view: RunView): Block {
   const { plan, numbers } = view;
   const { plan: say } = view.say;
   const precision = (arithmetic: Arithmetic = 'float32'): string =>
     arithmetic === 'float32' ? arithmetic : say.integers({ bits: integerBits[arithmetic] });
-  return group(say.model, [
+  return termsUnder(say.model, [
     [say.name, plan.model.name],
     [say.family, plan.model.modelType],
     [say.weights, plan.model.weights],
@@ -41,12 +37,12 @@ function modelGroup(view: RunView): Html {
   ]);
 }
 
-function dataGroup(view: RunView): Html {
+function dataGroup(view: RunView): Block {
   const { data } = view.plan;
   const { numbers } = view;
   const { plan: say } = view.say;
   const texts = data.truncated === 0 ? say.noTexts : say.texts({ count: data.truncated });
-  return group(say.data, [
+  return termsUnder(say.data, [
     [say.name, data.name],
     [say.task, specOf(data.task).words[view.language].name],
     [
@@ -72,13 +68,13 @@ function optionsOf({ language }: RunView, ...of: Parameters<typeof optionRows>):
   ]);
 }
 
-function adapterGroup(view: RunView): Html {
+function adapterGroup(view: RunView): Block {
   const { plan, numbers, say: words } = view;
   const { adapter } = plan;
   const { plan: say } = words;
   const share =
     plan.model.parameters > 0 ? ` (${numbers.percent(adapter.trainableParameters / plan.model.parameters)})` : '';
-  return group(say.adapter, [
+  return termsUnder(say.adapter, [
     [say.kind, adapterName(adapter, view.language)],
     ...optionsOf(view, 'adapter', plannedRecipe(plan)),
     [say.trained, `${numbers.count(adapter.trainableParameters)}${share}`],
@@ -96,12 +92,12 @@ function epochsRow({ plan, epochsRun, numbers, say: { plan: say } }: RunView): R
   ];
 }
 
-function trainingGroup(view: RunView): Html {
+function trainingGroup(view: RunView): Block {
   const { plan, numbers } = view;
   const { plan: say, hospitals } = view.say;
   const { training, federation } = plan;
   const { split, frozenLayers } = decodePlan(plan);
-  return group(say.training, [
+  return termsUnder(say.training, [
     [hospitals.title, federation === null ? null : numbers.count(federation.hospitals.length)],
     [hospitals.rounds, federation === null ? null : numbers.count(federation.rounds)],
     [say.partition, federation?.partition ?? null],
@@ -122,29 +118,29 @@ function trainingGroup(view: RunView): Html {
   ]);
 }
 
-export function stagesCard({ outcome, language }: RunView): Html | null {
-  const lines = sayStages(outcome, language).map((line) => html`<p>${line}</p>`);
+export function stagesCard({ outcome, language }: RunView): Block | null {
+  const lines = sayStages(outcome, language);
   if (lines.length === 0) return null;
-  return card({ id: 'stages', heading: stageMessages[language].title, help: null, content: html`${lines}` });
+  return section({ id: 'stages', heading: stageMessages[language].title, blocks: paragraphs(lines) });
 }
 
-export function planCard(view: RunView): Html {
+export function planCard(view: RunView): Block {
   const { form } = view.plan.data;
   // The linear extractor uses neither the language model nor the training settings.
   const fields = form?.fields.map((field) => [field.name, renderMessage(typeSentence(field), view.language)] as const);
   const columns = fields
-    ? [dataGroup(view), group(formMessages[view.language].fields, fields)]
-    : [[modelGroup(view), adapterGroup(view)], dataGroup(view), trainingGroup(view)];
-  return card({
+    ? [dataGroup(view), termsUnder(formMessages[view.language].fields, fields)]
+    : [group('stack', [modelGroup(view), adapterGroup(view)]), dataGroup(view), trainingGroup(view)];
+  return section({
     id: 'plan',
     heading: view.say.plan.title,
     help: view.say.plan.help,
-    content: html`<div class="groups">${columns.map((column) => html`<div>${column}</div>`)}</div>`,
+    blocks: [group('columns', columns)],
   });
 }
 
 /** Renders the machine, versions, time and memory. Returns null if the run has not finished. */
-export function machineCard({ result, numbers, say: { machine: say, figures }, isResumed }: RunView): Html | null {
+export function machineCard({ result, numbers, say: { machine: say, figures }, isResumed }: RunView): Block | null {
   if (result === null) return null;
   const { environment, seconds, peakMemoryBytes } = result;
   const rows: Rows = [
@@ -158,38 +154,22 @@ export function machineCard({ result, numbers, say: { machine: say, figures }, i
     [say.memory, numbers.bytes(peakMemoryBytes)],
     [say.resumed, isResumed ? say.yes : say.no],
   ];
-  return card({
-    id: 'machine',
-    heading: say.title,
-    help: null,
-    content: html`<div class="columns">${definitions(rows)}</div>`,
-  });
+  return section({ id: 'machine', heading: say.title, blocks: [{ kind: 'definitions', rows }] });
 }
-
-const cautionMark = html`<svg width="18" height="18" viewBox="0 0 16 16" aria-hidden="true">
-  <path class="caution-shape" d="M8 1.2 15.2 14H.8z" />
-  <path class="caution-sign" d="M8 6v3.6M8 11.8v.2" />
-</svg>`;
 
 /** The codes of warnings whose stored message described an intermediate state while the run was in progress. */
 const interimWarningCodes = new Set(['learns-nothing-yet', 'worse-than-alone-yet']);
 
 /** Renders the run's warnings. They are stored as English sentences, which the catalogue translates for the codes that it knows. */
-export function warningNotes({ warnings: all, plan, language, say: { page } }: RunView): Html | null {
+export function warningNotes({ warnings: all, plan, language, say: { page } }: RunView): Block | null {
   // A report is shared with others and states ε. This warning gives a rare label's exact number of patients, so it is shown only on screen.
   const warnings = all.filter(({ code }) => code !== 'positives-few');
   if (warnings.length === 0) return null;
   const named = (text: string): string => text.replaceAll(/\bhospital-\d+\b/gu, (id) => nameOf(id, language));
-  const items = warnings.map(({ code, message, note }) => {
+  const items = warnings.map(({ code, message, note }): Text => {
     const isStored = language === 'en' && !interimWarningCodes.has(code);
     const own = isStored ? null : renderWarning({ code, note }, language, plan);
-    return html`<li>
-      ${cautionMark}<span
-        ><b>${page.note}</b> ${own === null ? html`<span lang="en">${named(message)}</span>` : named(own)}</span
-      >
-    </li>`;
+    return [strong(page.note), ' ', own === null ? { kind: 'english', text: named(message) } : named(own)];
   });
-  return html`<ul class="warnings" aria-label="${page.warnings}">
-    ${items}
-  </ul>`;
+  return { kind: 'warnings', label: page.warnings, items };
 }

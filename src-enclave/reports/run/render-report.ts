@@ -2,65 +2,23 @@
 
 import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
-import { textureDefinitions } from '../charts/series-style.ts';
-import { html, type Html } from '../render/html-escape.ts';
+import { group, type Blocks } from '../render/blocks.ts';
 import { renderPage } from '../render/page.ts';
 import { viewRun, type RunView } from './run-view.ts';
-import { caseCards, modelsCard } from './cases.ts';
+import { caseCards, generatedTextCard, modelsCard } from './cases.ts';
 import { confusionCard } from './confusion.ts';
 import { bytesCard, timelineCard } from './exchange.ts';
 import { comparisonCard, hospitalsCard, labelsCard } from './hospitals.ts';
 import { lossCard, scoreCard } from './learning.ts';
 import { headline, keyFigures, simulatedBanner, titleBlock } from './overview.ts';
-import { privacyCard } from './privacy.ts';
-import { protectionsCard } from './protections.ts';
+import { privacyCard, protectionsCard } from './protections.ts';
 import { machineCard, planCard, stagesCard, warningNotes } from './record.ts';
-import { generatedTextCard } from './generation.ts';
-import { cardRow } from '../tables.ts';
 
-const arch = html`<svg class="arch" width="22" height="22" viewBox="0 0 24 24" aria-hidden="true">
-  <path
-    fill-rule="evenodd"
-    d="M2 21.2V11.5a10 10 0 0 1 20 0v9.7a.8.8 0 0 1-.8.8H2.8a.8.8 0 0 1-.8-.8zM5 19h14v-7.5a7 7 0 0 0-14 0z"
-  />
-  <path class="court" d="M8 15.6v-4.1a4 4 0 0 1 8 0v4.1a.5.5 0 0 1-.5.5h-7a.5.5 0 0 1-.5-.5z" />
-</svg>`;
-
-function header(view: RunView): Html {
-  const { brand, simulated } = view.say.page;
-  const mark = view.plan.command === 'simulate' ? html`<span class="quiet">${simulated}</span>` : null;
-  return html`<header class="page-head">
-    <p class="brand">${arch}<b>Cloister</b><span>${brand}</span></p>
-    ${mark}
-  </header>`;
-}
-
-/**
- * Shows what is inside and outside this computer, like the app's boundary bar. A run connects to nothing except accelerators that the user
- * chose.
- */
-function footer({ say: { page }, plan }: RunView): Html {
-  const { inside, outside } = page;
-  const { insideText, gate, outsideText } = plan.shielding === undefined ? page : page.shielded;
-  return html`<footer class="boundary">
-    <p>
-      ${arch}<span><b>${inside}</b> ${insideText}</span>
-    </p>
-    <p class="gate"><b>${gate}</b></p>
-    <p>
-      <span><b>${outside}</b> ${outsideText}</span>
-    </p>
-  </footer>`;
-}
-
-function confusionRows(view: RunView): Html {
+function confusionRows(view: RunView): Blocks {
   const confusion = confusionCard(view);
-  const bytes = bytesCard(view);
-  const timeline = timelineCard(view);
-  if (confusion === null) return cardRow([bytes, timeline]);
-  if (confusion.isWide || (bytes === null && timeline === null))
-    return html`${cardRow([confusion.card])}${cardRow([bytes, timeline])}`;
-  return cardRow([confusion.card, html`<div class="stack">${[bytes, timeline]}</div>`]);
+  const exchange = [bytesCard(view), timelineCard(view)];
+  if (confusion === null || confusion.isWide) return [confusion?.card ?? null, group('row', exchange)];
+  return [group('row', [confusion.card, group('stack', exchange)])];
 }
 
 /**
@@ -72,16 +30,32 @@ export function renderReport(events: readonly RunEvent[], language: ResultLangua
   const view = viewRun(events, language);
   const { plan, say } = view;
   const isSimulated = plan.command === 'simulate';
-  const main = html`${textureDefinitions()}${titleBlock(view)}${simulatedBanner(view)}${warningNotes(view)}
-  ${headline(view)} ${keyFigures(view)} ${modelsCard(view)} ${caseCards(view)} ${generatedTextCard(view)}
-  ${cardRow([scoreCard(view), lossCard(view)])} ${cardRow([comparisonCard(view), labelsCard(view)])}
-  ${hospitalsCard(view)} ${confusionRows(view)} ${protectionsCard(view)} ${cardRow([privacyCard(view)])}
-  ${stagesCard(view)} ${planCard(view)} ${machineCard(view)}`;
+  const { page } = say;
   return renderPage({
-    title: `${isSimulated ? `${say.title.simulatedMark} – ` : ''}${say.page.title({ name: plan.data.name })}`,
+    title: `${isSimulated ? `${say.title.simulatedMark} – ` : ''}${page.title({ name: plan.data.name })}`,
     language,
-    header: header(view),
-    main,
-    footer: footer(view),
+    theme: 'report',
+    masthead: { subtitle: page.brand, mark: isSimulated ? page.simulated : null },
+    blocks: [
+      titleBlock(view),
+      simulatedBanner(view),
+      warningNotes(view),
+      headline(view),
+      keyFigures(view),
+      modelsCard(view),
+      ...caseCards(view),
+      generatedTextCard(view),
+      group('row', [scoreCard(view), lossCard(view)]),
+      group('row', [comparisonCard(view), labelsCard(view)]),
+      hospitalsCard(view),
+      ...confusionRows(view),
+      protectionsCard(view),
+      privacyCard(view),
+      stagesCard(view),
+      planCard(view),
+      machineCard(view),
+    ],
+    // A run connects to nothing except the accelerators that the user chose.
+    boundary: plan.shielding === undefined ? page : { ...page, ...page.shielded },
   });
 }

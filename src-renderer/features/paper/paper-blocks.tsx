@@ -52,7 +52,7 @@ function Caption({ block }: { readonly block: BlockOf<'table' | 'figure'> }): Re
 }
 
 function Table({ block }: { readonly block: BlockOf<'table'> }): ReactElement {
-  const { head, rows, note, hasWords } = block;
+  const { head, rows, note, textColumns } = block;
   return (
     <figure>
       <Caption block={block} />
@@ -64,7 +64,7 @@ function Table({ block }: { readonly block: BlockOf<'table'> }): ReactElement {
         columns={head.map((header, at) => ({
           id: String(at),
           header,
-          ...(at === 0 ? { isRowHeader: true } : hasWords ? { isWrapping: true } : { align: 'end' }),
+          ...(at === 0 ? { isRowHeader: true } : at < textColumns ? { isWrapping: true } : { align: 'end' }),
           cell: (row: number) => rows[row]?.[at],
         }))}
       />

@@ -7,7 +7,7 @@ import { hasPatientIds, splitUnitOf } from '../../../src-enclave/common/schemas/
 import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
 import { factsOfOffice } from '../../../src-enclave/reports/journal/facts-of-study.ts';
 import { writeManuscript } from '../../../src-enclave/reports/journal/manuscript.ts';
-import { renderHtml } from '../../../src-enclave/reports/journal/render-html.ts';
+import { renderHtml } from '../../../src-enclave/reports/journal/paper-files.ts';
 import { officeSource } from '../../support/screens/paper-samples.ts';
 import { importFile, openStewardData } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -1,5 +1,5 @@
-// The document model of a report for a journal, which the editor, the HTML file and the Word file all render. It holds counts, metrics,
-// settings and what the authors typed, but no record text.
+// The blocks of a report for a journal, which the editor, the HTML file and the Word file all render. They are the part of
+// reports/render/blocks.ts that is sent to the app, and hold counts, metrics, settings and what the authors typed, but no record text.
 
 import { z } from 'zod';
 
@@ -65,8 +65,8 @@ const blockSchema = z.discriminatedUnion('kind', [
     head: z.array(z.string()),
     /** The first cell of each row is its header. */
     rows: z.array(z.array(z.string())),
-    /** True if the cells hold words, which are aligned to the left, and false if they hold numbers. */
-    hasWords: z.boolean(),
+    /** The number of columns at the left that hold words. The others hold numbers. */
+    textColumns: z.int().positive(),
     note: z.string(),
   }),
   z.object({ kind: z.literal('figure'), ...captioned, fileName: z.string(), svg: z.string() }),

@@ -37,9 +37,9 @@ h1 { font-size: 1.5rem; font-weight: var(--weight-strong); letter-spacing: -0.01
 .mark-ground { fill: var(--sim-soft); stroke: var(--sim); stroke-width: 1.5; }
 .mark-lines { fill: none; stroke: var(--sim); stroke-width: 1.3; }
 
-.banner { display: flex; border: 1px solid var(--sim-line); border-radius: 6px; background: var(--sim-soft); font-size: 0.8125rem; line-height: 1.45; overflow: hidden; }
-.banner p { padding: 9px 14px; }
-.banner b { color: var(--sim); }
+.notice { display: flex; border: 1px solid var(--sim-line); border-radius: 6px; background: var(--sim-soft); font-size: 0.8125rem; line-height: 1.45; overflow: hidden; }
+.notice p { padding: 9px 14px; }
+.notice b { color: var(--sim); }
 .hatch { flex: none; width: 44px; display: grid; place-items: center; border-right: 1px solid var(--sim-line); background: repeating-linear-gradient(135deg, var(--sim-hatch) 0 7px, transparent 7px 14px); }
 .warnings { display: grid; gap: 8px; }
 .warnings li { display: flex; gap: 10px; padding: 9px 14px; border: 1px solid var(--caution-line); border-radius: 6px; background: var(--caution-soft); font-size: 0.8125rem; }
@@ -51,20 +51,19 @@ h1 { font-size: 1.5rem; font-weight: var(--weight-strong); letter-spacing: -0.01
 section.card { padding: 14px 16px; }
 .card > header { margin-bottom: 10px; }
 h2 { font-size: 0.9375rem; font-weight: var(--weight-strong); letter-spacing: -0.008em; line-height: 1.35; }
-.help { font-size: 0.75rem; color: var(--text-2); margin-top: 2px; }
+.help, .remark { font-size: 0.75rem; color: var(--text-2); margin-top: 2px; }
 .row { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 16px; align-items: start; }
-.row-single { grid-template-columns: minmax(0, 1fr); }
 .row > .card { height: 100%; }
 .stack { display: flex; flex-direction: column; gap: 16px; min-width: 0; height: 100%; }
 .stack > .card:last-child { flex: 1; }
 
 section.headline { display: grid; grid-template-columns: minmax(0, auto) minmax(0, 1fr); align-items: center; gap: 10px 32px; padding: 24px 28px; border-top: 3px solid var(--unproved-line); }
-.headline-gain { border-top-color: var(--proved) !important; }
-.headline-guessing, .headline-worse, .headline-unfinished { border-top-color: var(--caution) !important; }
+.headline-good { border-top-color: var(--proved) !important; }
+.headline-caution { border-top-color: var(--caution) !important; }
 .figure { padding-right: 32px; border-right: 1px solid var(--border); align-self: stretch; display: flex; flex-direction: column; justify-content: center; }
 .figure-value { font-size: 2.625rem; font-weight: var(--weight-strong); letter-spacing: -0.032em; line-height: 1.1; font-variant-numeric: tabular-nums; }
-.headline-gain .figure-value { color: var(--proved); }
-.headline-guessing .figure-value, .headline-worse .figure-value { color: var(--caution); }
+.headline-good .figure-value { color: var(--proved); }
+.headline-caution .figure-value { color: var(--caution); }
 .figure-label { font-size: 0.8125rem; color: var(--text-2); margin-top: 4px; }
 .finding h2 { font-size: 1.125rem; letter-spacing: -0.014em; line-height: 1.4; font-weight: 580; text-wrap: pretty; max-width: 62ch; }
 .finding p { color: var(--text-2); font-size: 0.8125rem; margin-top: 6px; }
