@@ -53,18 +53,19 @@ function tableOf(table: Table): Html {
   const alignment = (column: number): Html | null => (column < textColumns ? null : attribute('class', 'number'));
   const cellOf = (cell: Text, column: number): Html =>
     column === 0 ? html`<th scope="row">${textOf(cell)}</th>` : html`<td${alignment(column)}>${textOf(cell)}</td>`;
+  const body = rows.map(
+    (cells) =>
+      html`<tr>
+        ${cells.map(cellOf)}
+      </tr>`,
+  );
   const shown = numberedCaption(table);
   const element = html`<table class="${hasTotal ? 'data with-total' : 'data'}">
     <caption${shown ? null : attribute('class', 'unseen')}>${shown ?? caption}</caption>
     <thead>
       <tr>${head.map((cell, column) => html`<th scope="col" ${alignment(column)}>${cell}</th>`)}</tr>
     </thead>
-    <tbody>${rows.map(
-      (cells) =>
-        html`<tr>
-          ${cells.map(cellOf)}
-        </tr>`,
-    )}</tbody>
+    <tbody>${body}</tbody>
   </table>`;
   return html`${shown ? element : scrollable(caption, element)}${optional('note', note)}`;
 }

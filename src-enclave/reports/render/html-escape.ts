@@ -1,5 +1,5 @@
-// Provides the `html` template tag, the only way in which text becomes markup in a report. It escapes every value that is not already
-// markup. Hospital names, labels and file names are user input, so nothing may be concatenated into markup without it.
+// Provides the `html` template tag, with which the renderer turns text into markup. It escapes every value that is not already markup.
+// Hospital names, labels and file names are user input, so nothing may be concatenated into markup without escaping.
 
 /** Markup that is safe in element content and in quoted attributes. Create it with `html`, unless the content is a trusted constant. */
 export class Html {

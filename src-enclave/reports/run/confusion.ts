@@ -1,4 +1,4 @@
-// Renders where the model is wrong: the confusion matrix on the test set, and each label's recall and precision.
+// Shows where the model is wrong: the confusion matrix on the test set, and each label's recall and precision.
 
 import { sumBy, sumOf } from '../../common/base/sums.ts';
 import { folded, group, section, table, type Block } from '../render/blocks.ts';

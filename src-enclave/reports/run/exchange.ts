@@ -1,4 +1,4 @@
-// Renders the bytes exchanged between the hospitals and the coordinator in each round, and each round's duration. With many rounds, the
+// Shows the bytes exchanged between the hospitals and the coordinator in each round, and each round's duration. With many rounds, the
 // charts group consecutive ones to stay readable, while the tables list every round.
 
 import { sumBy } from '../../common/base/sums.ts';
@@ -33,7 +33,7 @@ function hospitalItems(view: RunView): Series[] {
   return view.hospitals.map((hospital, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: hospital.name }));
 }
 
-/** Renders the bytes per round and hospital, in both directions. Returns null if nothing was exchanged. */
+/** Shows the bytes per round and hospital, in both directions. Returns null if nothing was exchanged. */
 export function bytesCard(view: RunView): Block | null {
   if (view.exchanged.length === 0) return null;
   const { numbers } = view;
@@ -82,7 +82,7 @@ export function bytesCard(view: RunView): Block | null {
 }
 
 /**
- * Renders each round's duration, split into the hospitals' training and the rest (aggregation, testing). Returns null if no round has
+ * Shows each round's duration, split into the hospitals' training and the rest (aggregation, testing). Returns null if no round has
  * finished.
  */
 export function timelineCard(view: RunView): Block | null {

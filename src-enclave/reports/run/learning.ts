@@ -1,4 +1,4 @@
-// Renders the learning curves: the score per round or step with reference lines, and the loss per step for each hospital and overall.
+// Shows the learning curves: the score per round or step with reference lines, and the loss per step for each hospital and overall.
 // Hospitals are plotted against rounds, because they take different numbers of steps and synchronise at the end of each round.
 
 import { meanOf } from '../../common/base/sums.ts';
@@ -103,7 +103,7 @@ function hasRounds(view: RunView): boolean {
   return view.plan.federation !== null;
 }
 
-/** Renders the score curve on the validation or test set. Returns null if there are fewer than two measurements. */
+/** Shows the score curve on the validation or test set. Returns null if there are fewer than two measurements. */
 export function scoreCard(view: RunView): Block | null {
   const { numbers } = view;
   const { learning: say, figures } = view.say;
@@ -218,7 +218,7 @@ function meanLosses({ rounds }: RunView): readonly Point[] {
 }
 
 /**
- * Renders the training loss of each hospital (or of the single model) and the validation or test loss. Returns null if there are no steps.
+ * Shows the training loss of each hospital (or of the single model) and the validation or test loss. Returns null if there are no steps.
  */
 export function lossCard(view: RunView): Block | null {
   const { numbers } = view;

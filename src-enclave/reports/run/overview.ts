@@ -1,4 +1,4 @@
-// Renders the top of the report: what was run, whether it was simulated, the gain from federated training, and the key figures.
+// Shows the top of the report: what was run, whether it was simulated, the gain from federated training, and the key figures.
 
 import { adapterName } from '../adapter-name.ts';
 import { largeFigures, sayScore } from '../../common/i18n/case-messages.ts';
@@ -13,7 +13,7 @@ import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { formMessages } from '../../common/i18n/form-messages.ts';
 import { linearForm } from '../../common/options/reading.ts';
 
-/** Renders the title, a summary of the run and, for a simulation, its tag. */
+/** Shows the title, a summary of the run and, for a simulation, its tag. */
 export function titleBlock(view: RunView): Block {
   const { plan, say, language } = view;
   const { title } = say;

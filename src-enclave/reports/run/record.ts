@@ -1,4 +1,4 @@
-// Renders what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
+// Shows what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
 
 import { integerBits, type Arithmetic, plannedRecipe } from '../../common/schemas/results/run-events.ts';
 import { renderWarning } from '../../common/i18n/warning-messages.ts';
@@ -139,7 +139,7 @@ export function planCard(view: RunView): Block {
   });
 }
 
-/** Renders the machine, versions, time and memory. Returns null if the run has not finished. */
+/** Shows the machine, versions, time and memory. Returns null if the run has not finished. */
 export function machineCard({ result, numbers, say: { machine: say, figures }, isResumed }: RunView): Block | null {
   if (result === null) return null;
   const { environment, seconds, peakMemoryBytes } = result;
@@ -160,7 +160,7 @@ export function machineCard({ result, numbers, say: { machine: say, figures }, i
 /** The codes of warnings whose stored message described an intermediate state while the run was in progress. */
 const interimWarningCodes = new Set(['learns-nothing-yet', 'worse-than-alone-yet']);
 
-/** Renders the run's warnings. They are stored as English sentences, which the catalogue translates for the codes that it knows. */
+/** Shows the run's warnings. They are stored as English sentences, which the catalogue translates for the codes that it knows. */
 export function warningNotes({ warnings: all, plan, language, say: { page } }: RunView): Block | null {
   // A report is shared with others and states ε. This warning gives a rare label's exact number of patients, so it is shown only on screen.
   const warnings = all.filter(({ code }) => code !== 'positives-few');

@@ -39,7 +39,7 @@ const right = 360;
 const top = 14;
 const bottom = 222;
 const labelGap = 16;
-/** With more lines than this, only the shared model's line is labelled, and the others are named in the table. */
+/** With more lines than this, only the shared model's line is labelled, and the others are named in the legend and the table. */
 export const maxNamedLines = 9;
 const nameCharacters = 12;
 
@@ -63,17 +63,17 @@ function extent(values: readonly number[], bounds: LineChart['bounds']): [number
 }
 
 /**
- * Moves positions apart so that neighbours are at least `gap` apart and, if they fit, all lie within [top, bottom]. The result is in the
+ * Moves positions apart so that neighbours are at least `gap` apart and, if they fit, all lie within [min, max]. The result is in the
  * same order as the input.
  */
-export function spread(wanted: readonly number[], gap: number, top: number, bottom: number): readonly number[] {
+export function spread(wanted: readonly number[], gap: number, min: number, max: number): readonly number[] {
   const order = wanted.map((at, index) => ({ at, index })).toSorted((a, b) => a.at - b.at || a.index - b.index);
-  let floor = top;
+  let floor = min;
   for (const label of order) {
     label.at = Math.max(label.at, floor);
     floor = label.at + gap;
   }
-  let ceiling = bottom;
+  let ceiling = max;
   for (const label of order.toReversed()) {
     label.at = Math.min(label.at, ceiling);
     ceiling = label.at - gap;
