@@ -1,6 +1,6 @@
 // Keeps a Map in the order in which its keys were last used, which makes it an LRU cache.
 
-/** Stores a value as the most recently used one. If the map then exceeds its capacity, the least recently used value is removed and returned. */
+/** Stores a value as the most recently used one. Beyond the capacity, the least recently used value is removed and returned. */
 export function markUsed<Key, Value>(
   cache: Map<Key, Value>,
   key: Key,

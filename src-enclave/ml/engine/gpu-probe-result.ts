@@ -84,7 +84,7 @@ function gpuFingerprint(): string | null {
   return driver === null ? null : `${system}, ${driver}`;
 }
 
-/** Validates only the part that is asked for, so a chosen GPU stays in use, and its runs can resume, even if no tests are stored with it. */
+/** Validates only the part that is asked for, so that runs can resume on a chosen GPU even if no tests are stored with it. */
 async function readCache<Part>(folder: string, part: z.ZodType<Part>): Promise<Part | Cache | null> {
   const driver = gpuFingerprint();
   if (driver === null) return { graphics: null, tests: [] };

@@ -2,6 +2,9 @@
 
 import { expect, it, vi } from 'vitest';
 import { ModelDefinition } from '../../../src-enclave/ml/model/model-definition.ts';
+import { evaluationBatch } from '../../../src-enclave/ml/training/evaluation/evaluation.ts';
+import { KnownLosses } from '../../../src-enclave/ml/training/evaluation/known-losses.ts';
+import { lossesByText } from '../../../src-enclave/ml/training/evaluation/memorisation.ts';
 import { languageModel, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
 
 const texts = tinyTexts(languageModel, 6);
@@ -25,4 +28,18 @@ it('notices that the parameters have changed in place', async () => {
   const before = await session.predict(texts, 8, parameters);
   parameters.set(someParameters(session.definition, 2));
   expect((await session.predict(texts, 8, parameters)).rowLosses).not.toEqual(before.rowLosses);
+});
+
+it('identifies the parameters once for all batches of a predictor', async () => {
+  const session = tinySession('llama_tied', languageModel);
+  const identified = vi.spyOn(KnownLosses.prototype, 'at');
+  const losses = await lossesByText(
+    session,
+    tinyTexts(languageModel, 2 * evaluationBatch),
+    someParameters(session.definition),
+    {},
+  );
+  expect(losses).toHaveLength(2 * evaluationBatch);
+  expect(identified).toHaveBeenCalledOnce();
+  identified.mockRestore();
 });

@@ -47,7 +47,7 @@ export const provenanceSchema = z.object({
   lineage: lineageSchema,
   /** The files of the adapter from which words or passages of the training texts may be recovered. */
   revealsText: z.array(name).max(16).readonly(),
-  /** The version of Cloister that saved the adapter, if known. It is not a top-level setting, because readers refuse those they do not know. */
+  /** The version of Cloister that saved the adapter, if known. It is not a top-level key, because readers refuse unknown ones. */
   release: z.string().max(64).optional(),
 });
 export type Provenance = z.infer<typeof provenanceSchema>;

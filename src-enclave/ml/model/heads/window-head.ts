@@ -12,7 +12,7 @@ export const standardLossWeight = 0.3;
 
 /**
  * Stands where PEFT expects `task_type` and transformers `problem_type`. Both would silently use the standard classifier, but they refuse an
- * unknown value and quote it (`PeftConfigMixin.__post_init__` and the validation of `PreTrainedConfig`). Cloister reads at most 64 characters.
+ * unknown value and quote it (`PeftConfigMixin.__post_init__` and the validation of `PreTrainedConfig`). Cloister reads 64 characters.
  */
 export const needsEntityScript = 'Load this model with entities.py, which cloister export writes.';
 

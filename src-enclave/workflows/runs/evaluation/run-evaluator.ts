@@ -33,7 +33,7 @@ export type EvaluatedRows = Pick<Judgement, 'said' | 'probabilities' | 'losses'>
 /** The outcome of a training. The fields other than `parameters` are present only if there was a linear stage. */
 export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
 
-/** Returns the outcome of fine-tuning. It is undefined for the linear extractor, and for a linear stage that does not say why it was kept. */
+/** Returns the outcome of fine-tuning. It is undefined for the linear extractor, and if a kept linear stage does not record it. */
 export function fineTuningOf({ plan, definition }: PreparedRun, trained: Trained): FineTuning | undefined {
   if (linearForm(plan.data)) return undefined;
   const hasLinearStage = trained.logits !== undefined;
