@@ -80,7 +80,10 @@ const padLines = ({ hospitals }: OfficeView): readonly string[] =>
 /** The lines about single hospitals that `cloister office follow` prints whenever they are new. */
 const warningLines = (view: OfficeView): readonly string[] => [...lateLines(view), ...padLines(view)];
 
-/** The server's sentence words the same account, and adds the progress. That of an earlier release may not mention an early end. */
+/**
+ * The server's sentence words the same account, and adds the progress. Once a study is over, its ending is taken from the account, because
+ * the sentence in a stored view need not mention an early end.
+ */
 export function describeState({ sentence }: OfficeView, account: OfficeAccount): string {
   const [ending] = sayEnding(account, 'en');
   return ending !== undefined && isOver(account) ? ending : sentence;

@@ -1,4 +1,4 @@
-// Derives the stages of a finished run from its events, which are its record. Runs of earlier releases have the same events.
+// Derives the stages of a finished run from its events, which are its record.
 
 import { linearForm } from '../common/options/reading.ts';
 import { plannedLinear } from '../common/schemas/results/result-model.ts';

@@ -6,6 +6,7 @@ import type { CountView } from '../../src-enclave/common/schemas/study/counts.ts
 import { packFiles } from '../../src-enclave/federation/counts/model-files.ts';
 import { positiveLabelOf } from '../../src-enclave/federation/counts/model-label.ts';
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
+import { migrateOfficeResults } from '../../src-enclave/migrations/study-results.ts';
 import { evaluatorOf, studyEvaluatorOf } from '../../src-enclave/ml/tasks/index.ts';
 import { packModel } from '../../src-enclave/ml/training/linear/published-model.ts';
 import { withMovedThreshold } from '../../src-enclave/programs/hospital/shared-result.ts';
@@ -84,7 +85,11 @@ it('corrects the report of results that release 0.3.0 stored with different posi
     },
   ];
   const { terms, view } = officeSource();
-  const facts = factsOfOffice({ terms, view: { ...view, counts }, threshold: { label: 'yes', probability: 0.313 } });
+  const facts = factsOfOffice({
+    terms,
+    view: migrateOfficeResults({ ...view, counts }),
+    threshold: { label: 'yes', probability: 0.313 },
+  });
   expect(facts.study?.counts[0]?.byHospital[0]?.pooled.model.finding).toMatchObject(atCedar);
   expect(facts.evaluations[1]?.model).toMatchObject({
     finding: { label: 'yes', cases: 80, ppv: { value: 74 / 76 }, threshold: 0.313 },

@@ -8,8 +8,8 @@ import type { Point } from '../render/drawing.ts';
 
 export type Curves = {
   /**
-   * `exact` curves have a point for every threshold, and `thinned` ones a selection of those. `sampled` curves are from an earlier release,
-   * which stored them at each whole per cent. `binned` curves have only the points that follow from a study's calibration bins.
+   * `exact` curves have a point for every threshold, and `thinned` ones a selection of those. `sampled` curves were stored only at each
+   * whole per cent, without calibration bins. `binned` curves have only the points that follow from a study's calibration bins.
    */
   readonly source: 'exact' | 'thinned' | 'sampled' | 'binned';
   /** The false positive rate and the sensitivity. */

@@ -27,10 +27,9 @@ import {
   resultOfOffice,
   type ResultModel,
 } from '../../common/schemas/results/result-model.ts';
-import { countForLabel, withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
-import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 import { scheduleOfSplit } from '../../common/schemas/results/run-events.ts';
 import { averagedModels } from '../../migrations/recipe.ts';
+import { wasDecodedByHospital } from '../../migrations/study-results.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -112,6 +111,11 @@ function factsOf(known: Known): PaperFacts {
     result.rounds.done > 0 &&
     !isCalledOff(counts) &&
     (result.hospitals > 0 || result.participation === 'unknown');
+  const evaluations = (['results', 'validation'] as const).flatMap((topic) =>
+    counts.filter((count) => count.topic === topic).flatMap((count) => evaluationsOf(count, known)),
+  );
+  const models = evaluations.map(({ model }) => model);
+  const isDecodedByHospital = wasDecodedByHospital({ ...recipe, split: decodeTerms(terms).split }, models);
   return {
     title: terms.title,
     affiliation: terms.office,
@@ -119,7 +123,7 @@ function factsOf(known: Known): PaperFacts {
     task: recipe.task,
     labels: recipe.labels,
     baseModel: terms.model,
-    reading: recipe,
+    reading: isDecodedByHospital ? { ...recipe, decoding: 'byHospital' } : recipe,
     training: isTrained ? trainingOf(terms, result) : null,
     connection: {
       server: terms.isSimulated ? 'simulated' : isUnattested(terms) ? 'unattested' : 'attested',
@@ -140,9 +144,7 @@ function factsOf(known: Known): PaperFacts {
       counts,
       given,
     },
-    evaluations: (['results', 'validation'] as const).flatMap((topic) =>
-      counts.filter((count) => count.topic === topic).flatMap((count) => evaluationsOf(count, known)),
-    ),
+    evaluations,
     version: productVersion(),
   };
 }
@@ -152,7 +154,7 @@ export function factsOfOffice({ terms, view, threshold }: OfficeSource): PaperFa
     terms,
     threshold,
     result: resultOfOffice(terms, view),
-    counts: withOnePositiveLabel(view.counts ?? []),
+    counts: view.counts ?? [],
     hospitals: view.hospitals.filter(({ state }) => state !== 'invited'),
     invited: view.hospitals.length,
   });
@@ -173,18 +175,16 @@ export function factsOfHospital(
     ...terms.hospitals.map((name) => ({ hospital: name })),
     ...(terms.counts?.validators ?? []).map((name) => ({ hospital: name, validates: true })),
   ];
-  // Results that release 0.3.0 stored may each have another positive label.
-  const positive = result.test?.finding?.label;
   const facts = factsOf({
     terms,
     threshold: null,
     result,
-    counts: progress.counts.map((count) => countForLabel(count, positive)),
+    counts: progress.counts,
     hospitals: named.some((one) => one.hospital === hospital) ? named : [...named, { hospital, validates }],
     invited: null,
   });
   const [{ training }, { test: model, localOnly, rows }] = [facts, result];
-  const alone = localOnly === null ? [] : [{ name: 'alone', figures: withPositiveLabel(localOnly, positive) } as const];
+  const alone = localOnly === null ? [] : [{ name: 'alone', figures: localOnly } as const];
   const own = model && { model, others: isPrivate ? [] : [...simplerModelsOf(model), ...alone] };
   return {
     ...facts,

@@ -33,7 +33,7 @@ export type PaperDataset = {
   readonly card: DatasetCard;
   /** The version that was imported. It is `card` itself unless the rows were labelled in Cloister. */
   readonly imported: DatasetCard;
-  /** Absent without patient IDs, and for a run of an earlier release. */
+  /** Absent without patient IDs, and if the run did not record it. */
   readonly consent?: RunConsent | undefined;
   readonly toLabel: Pick<ToLabel, 'question' | 'description'> | null;
   /** Cohen's κ between two annotators, and the number of rows that both labelled. Null if no second annotator took part. */
@@ -111,8 +111,8 @@ export type PaperFacts = {
   readonly task: Task;
   readonly labels: readonly string[];
   readonly baseModel: { readonly name: string; readonly sha256: string };
-  /** `decoding` is set if a study's terms state it. */
-  readonly reading: Reading & { readonly decoding?: Decoding | undefined };
+  /** `decoding` is set if a study's terms state it, or if they left it to each hospital. */
+  readonly reading: Reading & { readonly decoding?: Decoding | 'byHospital' | undefined };
   /** Null if nothing was trained. */
   readonly training: Training | null;
   /** How the connections to the server were protected. Null if there were none, or if that was not recorded. */
@@ -136,15 +136,9 @@ export const hasGenerativeModel = ({ task, reading }: PaperFacts): boolean =>
 export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean =>
   evaluations.some(({ model }) => reading.extractor !== undefined || model.rougeL !== undefined);
 
-/** In release 0.5.0 each hospital chose its decoding. Counts without trivial responses are from earlier releases, which decoded plainly. */
-export function decodingOf({ evaluations, reading }: PaperFacts): Decoding | 'byHospital' {
-  if (reading.decoding !== undefined) return reading.decoding;
-  const isCounted = evaluations.some(
-    ({ kind, model }) => (kind === 'results' || kind === 'validation') && model.trivialResponses !== undefined,
-  );
-  if (isCounted) return 'byHospital';
-  return evaluations.find(({ model }) => model.decoding !== undefined)?.model.decoding ?? 'plain';
-}
+/** Returns how the responses were generated. If no terms say so, the results name any decoding that was not plain. */
+export const decodingOf = ({ evaluations, reading }: PaperFacts): Decoding | 'byHospital' =>
+  reading.decoding ?? evaluations.find(({ model }) => model.decoding !== undefined)?.model.decoding ?? 'plain';
 
 /** Returns the results of the linear stage and of the baseline in the form of a model's, as far as they were recorded. */
 export function simplerModelsOf(model: Figures): Evaluation['others'] {

@@ -48,7 +48,7 @@ function differenceWords({ measure, difference }: Comparison, { language }: RunV
   return `${scale.difference(difference.difference)} (${scale.between(difference)})`;
 }
 
-/** Returns the metric of the comparison. Runs of older versions always compared by accuracy, whatever their labels. */
+/** Returns the metric of the comparison. A comparison that names none counts the correct rows, whatever the labels. */
 function comparedBy(view: RunView): ComparedMeasure {
   const comparison = compareWithLocalOnly(mainTest(view)?.metrics, view.result?.localOnly);
   return comparison === null ? measureIn(view) : (comparison.measure ?? 'accuracy');
@@ -91,7 +91,7 @@ function barsOf(score: Score, format: (value: number) => string): readonly Bar[]
   });
 }
 
-/** Renders bars for each hospital and for their mean. Returns null if there is neither a local-only nor a centralised result. */
+/** Shows bars for each hospital and for their mean. Returns null if there is neither a local-only nor a centralised result. */
 export function comparisonCard(view: RunView): Block | null {
   const mean = meanScores(view);
   if (mean.alone === null && mean.pooled === null) return null;
@@ -140,7 +140,7 @@ export function comparisonCard(view: RunView): Block | null {
   });
 }
 
-/** Renders each hospital's label distribution, which shows how much the hospitals differ. */
+/** Shows each hospital's label distribution, which shows how much the hospitals differ. */
 export function labelsCard(view: RunView): Block | null {
   const { numbers } = view;
   const { hospitals: say } = view.say;
@@ -191,7 +191,7 @@ export function labelsCard(view: RunView): Block | null {
   });
 }
 
-/** Renders a table with one row for each hospital and one for all of them. */
+/** Shows a table with one row for each hospital and one for all of them. */
 export function hospitalsCard(view: RunView): Block | null {
   if (view.hospitals.length === 0) return null;
   const { numbers } = view;

@@ -39,6 +39,7 @@ import type { StudyService } from '../studies/study-service.ts';
 import { approvalsOf } from './approvals.ts';
 import { readTexts, writeTexts } from './stored-texts.ts';
 import { withCheckedSplit } from '../../../migrations/dataset-split.ts';
+import { migrateHospitalResults, migrateOfficeResults } from '../../../migrations/study-results.ts';
 import { consentOfRun } from '../../../data/registry/consent/run-consent.ts';
 import { modelIdOf } from '../../../data/registry/table/model-in-use.ts';
 import { sampleConsentOf } from '../../../common/schemas/datasets/consent-share.ts';
@@ -82,7 +83,7 @@ async function officeFacts(folder: string): Promise<PaperFacts> {
     jsonOrNull((await readTextIfThere(join(folder, officeSourceFile))) ?? ''),
   );
   if (!source.success) throw notFinished();
-  return factsOfOffice(source.data);
+  return factsOfOffice({ ...source.data, view: migrateOfficeResults(source.data.view) });
 }
 
 export function paperHandlers({ dataRoot, runs, studies, hospital: { vault } }: PaperServiceOptions): Calls {
@@ -98,7 +99,7 @@ export function paperHandlers({ dataRoot, runs, studies, hospital: { vault } }: 
     }
     const study = await studies.record(subject.id);
     const events = await eventsOfFolder(folderOf(subject));
-    const progress = progressOf(events);
+    const progress = migrateHospitalResults(progressOf(events));
     if (progress.phase !== 'finished') throw notFinished();
     const dataset = await datasetOf(vault, study.agreement?.registered?.dataset, subject);
     const heard = events.map(({ event }) => event);
