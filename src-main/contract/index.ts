@@ -117,6 +117,8 @@ export {
 export { writtenColumns, writtenRows, writtenMessages } from '../../src-enclave/common/i18n/generation-messages.ts';
 export { recordOfFailure } from '../../src-enclave/common/base/failure.ts';
 export { translatedFailure } from '../../src-enclave/common/i18n/failure-messages.ts';
+export type { ArgumentsFor, NamesByCode } from '../../src-enclave/common/i18n/message.ts';
+export { renderCode, type Tree } from '../../src-enclave/common/i18n/render.ts';
 export { renderWarning } from '../../src-enclave/common/i18n/warning-messages.ts';
 export { renderNote, type DataNote } from '../../src-enclave/common/i18n/note-messages.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/common/i18n/number-format.ts';

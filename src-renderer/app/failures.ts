@@ -1,7 +1,6 @@
 // Converts a failure into its translated message and public code. Every screen and toast that shows a failure uses this, so that users
 // never see a raw code and unknown codes still get a message.
 
-import i18next, { type TFunction } from 'i18next';
 import {
   causeOf,
   isErrorCode,
@@ -13,7 +12,7 @@ import {
   type ErrorCode,
   type FailureRecord,
 } from '../../src-main/contract/index.ts';
-import { languageOf } from '../i18n/locale.ts';
+import { currentTexts, type Translate } from '../i18n/use-texts.ts';
 
 type FailureMessages = {
   readonly title: string;
@@ -31,12 +30,12 @@ export function knownCode(code: string): ErrorCode {
   return isErrorCode(code) ? code : 'internal';
 }
 
-const translated = (failure: FailureRecord): string | null => translatedFailure(failure, languageOf(i18next.language));
+const translated = (failure: FailureRecord): string | null => translatedFailure(failure, currentTexts().language);
 
 /** Returns the failure's own message in the user's language, or in English if it has no translation. */
 export const detailOf = (failure: FailureRecord): string => translated(failure) ?? failure.detail;
 
-export function describeFailure(t: TFunction, failure: FailureRecord): FailureMessages {
+export function describeFailure(t: Translate, failure: FailureRecord): FailureMessages {
   const cause = causeOf(failure);
   const unfit = unfitModelOf(failure);
   const words = unfit === null ? (`errors.${knownCode(cause)}` as const) : (`generate.unfit.${unfit}` as const);
@@ -45,7 +44,7 @@ export function describeFailure(t: TFunction, failure: FailureRecord): FailureMe
     todo: t(`${words}.todo`),
     code: publicCode(cause),
     detail: detailOf(failure),
-    isEnglish: languageOf(i18next.language) === 'en' || translated(failure) === null,
+    isEnglish: currentTexts().language === 'en' || translated(failure) === null,
   };
 }
 

@@ -1,9 +1,9 @@
 // Shows a toast that tells the user where a file was saved. In a browser, it also downloads the file.
 
-import i18next from 'i18next';
 import type { Saved } from '../../src-main/contract/index.ts';
 import { toasts } from '../components/toast.tsx';
 import { downloadSaved } from './download.ts';
+import { currentTexts } from '../i18n/use-texts.ts';
 
 type SavedText =
   | 'common.savedTo'
@@ -18,5 +18,8 @@ type SavedText =
 export function showSavedToast(saved: Saved | null | undefined, text: SavedText, timeoutMs = 0, accuracy = ''): void {
   if (saved === undefined || saved === null) return;
   downloadSaved(saved);
-  toasts.show({ message: i18next.t(text, { accuracy, file: saved.fileName, folder: saved.folderName }), timeoutMs });
+  toasts.show({
+    message: currentTexts().t(text, { accuracy, file: saved.fileName, folder: saved.folderName }),
+    timeoutMs,
+  });
 }

@@ -2,10 +2,10 @@
 // a browser, zooming changes the root font size, to which all other sizes are relative.
 
 import { useEffect } from 'react';
-import { changeLocale } from '../i18n/init.ts';
 import { chooseLocale, type Locale } from '../i18n/locale.ts';
 import type { AppInfo, Settings } from '../../src-main/contract/index.ts';
 import { useApp } from './use-app.ts';
+import { changeLocale } from '../i18n/use-texts.ts';
 
 function localeOf(language: Settings['language'], systemLocales: readonly string[]): Locale {
   switch (language) {
@@ -29,10 +29,6 @@ function applyZoom(zoom: number, shell: AppInfo['shell']): void {
   document.documentElement.style.fontSize = shell === 'browser' && zoom !== 1 ? `${100 * zoom}%` : '';
 }
 
-async function applyLanguage(language: Settings['language'], systemLocales: readonly string[]): Promise<void> {
-  await changeLocale(localeOf(language, systemLocales));
-}
-
 /** Keeps the theme, language and zoom in line with the settings. Call it once, in the root component. */
 export function useAppearance(): void {
   const theme = useApp(({ settings }) => settings?.settings.theme ?? 'system');
@@ -47,6 +43,6 @@ export function useAppearance(): void {
   useEffect(() => {
     // Electron reports the system's language, whereas a browser reports the user's preferred languages.
     const system = shell === 'electron' && systemLocale !== null ? [systemLocale] : navigator.languages;
-    void applyLanguage(language, system);
+    changeLocale(localeOf(language, system));
   }, [language, shell, systemLocale]);
 }

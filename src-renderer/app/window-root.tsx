@@ -3,13 +3,13 @@
 import type { ReactElement } from 'react';
 import { AppWindow } from '../features/frame/app-window.tsx';
 import { CrashBoundary } from '../features/frame/crash-boundary.tsx';
-import { initI18n } from '../i18n/init.ts';
 import { LocaleProvider } from '../i18n/locale-provider.tsx';
 import { chooseLocale } from '../i18n/locale.ts';
 import { useAppearance } from './use-appearance.ts';
+import { changeLocale } from '../i18n/use-texts.ts';
 
 // The system's language is used until the settings have loaded.
-initI18n(chooseLocale(navigator.languages));
+changeLocale(chooseLocale(navigator.languages));
 
 export function WindowRoot(): ReactElement {
   useAppearance();

@@ -12,8 +12,8 @@ const accents: Readonly<Record<string, string>> = {
 
 const padding = 'one two three four five six seven eight nine ten ';
 
-/** Matches the parts that must stay unchanged: `{{argument}}`, `$t(other)`, `<tag>` and `</tag>`. */
-const untouched = /(\{\{[^}]*\}\}|\$t\([^)]*\)|<\/?[^>]*>)/;
+/** Matches the parts that must stay unchanged: `{{argument}}` and `$t(other)`. */
+const untouched = /(\{\{[^}]*\}\}|\$t\([^)]*\))/;
 
 export function pseudo(text: string): string {
   if (text.trim() === '') return text;

@@ -1,35 +1,57 @@
-// The hook that gives components translated texts and number and date formatters in the current language.
+// Gives the screens their texts, and the number and date formatters, in the current language.
 
-import type { TFunction } from 'i18next';
-import { useTranslation } from 'react-i18next';
-import { formatIn, type Format, type ResultLanguage } from '../../src-main/contract/index.ts';
-import { languageOf } from './locale.ts';
+import { useSyncExternalStore } from 'react';
+import { createStore } from 'zustand';
+import {
+  formatIn,
+  renderCode,
+  type ArgumentsFor,
+  type Format,
+  type NamesByCode,
+  type ResultLanguage,
+  type Tree,
+} from '../../src-main/contract/index.ts';
+import { de } from './de/index.ts';
+import { en } from './en/index.ts';
+import { languageOf, type Locale } from './locale.ts';
+import { pseudoTree } from './pseudo.ts';
 
 export type { Format };
 
-export type Say = (key: string, values?: Readonly<Record<string, string | number>>) => string;
+type Names = NamesByCode<typeof en>;
+type Value = string | number | null | undefined;
 
-/**
- * Returns an untyped `t` for keys that are built from data, such as a status. TypeScript cannot check those keys, so tests do. Use `t`
- * itself if the key is known.
- */
-export function sayWith(t: TFunction): Say {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  return t as unknown as Say;
-}
+/** Renders a text. The compiler checks its key and its arguments. */
+export type Translate = <Key extends keyof Names>(key: Key, ...args: ArgumentsFor<Names[Key], Value>) => string;
+/** Renders a text whose key is built from data, such as a status, so that tests must check it. An unknown key is shown as it is. */
+export type Say = (key: string, args?: Readonly<Record<string, Value>>) => string;
 
-/** Returns the formatters of a locale, for use outside React. */
-export function formatFor(locale: string): Format {
-  return formatIn(languageOf(locale));
-}
-
-export function useTexts(): {
-  readonly t: TFunction;
+export type Texts = {
+  readonly t: Translate;
   readonly say: Say;
   readonly format: Format;
   readonly language: ResultLanguage;
-} {
-  const { t, i18n } = useTranslation();
-  const language = languageOf(i18n.language);
-  return { t, say: sayWith(t), format: formatIn(language), language };
+};
+
+export function textsIn(locale: Locale): Texts {
+  const language = languageOf(locale);
+  const format = formatIn(language);
+  const catalogue: Tree = locale === 'en-XA' ? pseudoTree(en) : { en, de }[language];
+  const texts = { catalogue, language, fraction: format.number, showsGaps: true };
+  const say: Say = (key, args) => renderCode(key, args, texts) ?? key;
+  return { t: say, say, format, language };
 }
+
+const store = createStore(() => textsIn('en'));
+
+/** Switches the language. All screens update immediately. */
+export function changeLocale(locale: Locale): void {
+  store.setState(textsIn(locale), true);
+  // Screen readers choose their voice by this attribute, and the browser its hyphenation.
+  if (typeof document !== 'undefined') document.documentElement.lang = locale;
+}
+
+/** Returns the texts for code outside a component. */
+export const currentTexts = store.getState;
+
+export const useTexts = (): Texts => useSyncExternalStore(store.subscribe, currentTexts, currentTexts);

@@ -18,10 +18,21 @@ export type ArgumentsIn<Section, Key extends string> = [NamesIn<Section, Key>] e
   ? [args?: Readonly<Record<string, never>>]
   : [args: Readonly<Record<NamesIn<Section, Key>, Wording>>];
 
-type Codes<Part> = {
-  [Key in keyof Part & string]: Part[Key] extends string ? Stem<Key> : `${Key}.${Codes<Part[Key]>}`;
-}[keyof Part & string];
-export type Code = Codes<Catalogue>;
+/** Pairs the code of each message in a tree with the names of its arguments. */
+type Entries<Tree, Path extends string = ''> = {
+  [Key in keyof Tree & string]: Tree[Key] extends string
+    ? [code: `${Path}${Stem<Key>}`, names: Names<Tree[Key]> | (Key extends Stem<Key> ? never : 'count')]
+    : Entries<Tree[Key], `${Path}${Key}.`>;
+}[keyof Tree & string];
+/** The names of the arguments of each message in a catalogue, by its code. */
+export type NamesByCode<Tree> =
+  Entries<Tree> extends infer All extends [string, unknown] ? { [Entry in All as Entry[0]]: Entry[1] } : never;
+/** The arguments of a message that has these placeholders. Others are allowed, for the messages that it includes. */
+export type ArgumentsFor<Name, Value> = [Name] extends [never]
+  ? [args?: Readonly<Record<string, Value>>]
+  : [args: Readonly<Record<Name & string, Value>> & Readonly<Record<string, Value>>];
+
+export type Code = keyof NamesByCode<Catalogue>;
 
 /** A message whose keys the compiler checks against the catalogue. */
 export type Sentence = Phrase<Code>;

@@ -1,4 +1,4 @@
-// Fills the templates of a catalogue with a message's arguments. The syntax is i18next's, as in the app's own texts: `{{name}}`,
+// Fills the templates of a catalogue with a message's arguments. It renders every text of the product. A template has `{{name}}`,
 // `{{name, format}}` with a format from this file, and plural keys ending in `_one` and `_other`, which the argument `count` selects.
 // `$t(section.key)` includes another message. A key ending in `_terminal` is the English wording for the terminal, which may name flags.
 
@@ -6,7 +6,15 @@ import type { Phrase, Wording } from '../base/failure.ts';
 import { formatIn, type Format } from './number-format.ts';
 
 export type Tree = { readonly [key: string]: string | Tree };
-type Texts = { readonly catalogue: Tree; readonly language: string; readonly isTerminal?: boolean };
+type Texts = {
+  readonly catalogue: Tree;
+  readonly language: string;
+  readonly isTerminal?: boolean;
+  /** Formats a fraction for which the template names no format. The default is three significant digits. */
+  readonly fraction?: (value: number) => string;
+  /** True if a placeholder without an argument stays visible. Otherwise it is left out, because a stored message may lack a later argument. */
+  readonly showsGaps?: boolean;
+};
 
 const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
   bytes: (value, { bytes }) => bytes(value),
@@ -27,8 +35,12 @@ function at(code: string, catalogue: Tree): string | null {
 export const pluralOf = (args: Phrase['args']): string => (args?.['count'] === 1 ? 'one' : 'other');
 
 export const filled = (words: string, args: Phrase['args'], texts: Texts): string =>
-  words.replaceAll(/{{(\w+)(?:, (\w+))?}}|\$t\(([\w.-]+)\)/g, (_, name: string, style?: string, code?: string) =>
-    render(code === undefined ? args?.[name] : { code, args }, texts, style),
+  words.replaceAll(
+    /{{(\w+)(?:, (\w+))?}}|\$t\(([\w.-]+)\)/g,
+    (placeholder, name: string, style?: string, code?: string) => {
+      if (code !== undefined) return render({ code, args }, texts);
+      return texts.showsGaps && !Object.hasOwn(args ?? {}, name) ? placeholder : render(args?.[name], texts, style);
+    },
   );
 
 /** Returns null if the catalogue lacks the code. */
@@ -43,7 +55,8 @@ export function render(said: Wording, texts: Texts, style = ''): string {
   if (typeof said === 'string') return said;
   if (typeof said === 'number')
     return (
-      numberFormats[style]?.(said, format) ?? (Number.isInteger(said) ? format.count(said) : format.significant(said))
+      numberFormats[style]?.(said, format) ??
+      (Number.isInteger(said) ? format.count(said) : (texts.fraction ?? format.significant)(said))
     );
   if (!said) return '';
   if (!('code' in said)) {

@@ -8,7 +8,7 @@ import { Checkbox } from '../../components/checkbox.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { Select } from '../../components/select.tsx';
-import { sayWith, useTexts } from '../../i18n/use-texts.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { auditWords } from './audit-words.ts';
@@ -93,8 +93,8 @@ type TableProps = {
 };
 
 function AuditTable({ entries, toolbar, onFilter }: TableProps): ReactElement {
-  const { t, format } = useTexts();
-  const { actionOf, objectOf, countsOf, searchTextOf } = useMemo(() => auditWords(sayWith(t), format), [t, format]);
+  const { t, say, format } = useTexts();
+  const { actionOf, objectOf, countsOf, searchTextOf } = useMemo(() => auditWords(say, format), [say, format]);
   return (
     <DataTable
       label={t('activity.audit.title')}

@@ -1,6 +1,12 @@
 // Translates import problems, which the validation rules report as codes with names and counts, into messages.
 
-import { renderNote, type DataNote, type ImportProblem, type ReadingFacts } from '../../../src-main/contract/index.ts';
+import {
+  renderNote,
+  messageFor,
+  type DataNote,
+  type ImportProblem,
+  type ReadingFacts,
+} from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type ProblemWords = (problem: ImportProblem) => string;
@@ -24,9 +30,9 @@ export function useProblemMessages(): ProblemWords {
 
 /** Returns a function that explains why a row could not be read. It returns an empty string if there is no error. */
 export function useRowErrorMessages(): (error: ReadingFacts['firstRowErrors'][number] | undefined) => string {
-  const { say } = useTexts();
+  const { language } = useTexts();
   return (error) =>
-    error === undefined ? '' : say(`importProblems.rows.${error.kind}`, { defaultValue: error.message });
+    error === undefined ? '' : (messageFor(`importProblems.rows.${error.kind}`, {}, language) ?? error.message);
 }
 
 /**

@@ -1,10 +1,10 @@
 // Delays an irreversible action by a few seconds and shows a toast with an Undo button. If the window is closed in the meantime, the action
 // never happens.
 
-import i18next from 'i18next';
 import { toasts } from '../../components/toast.tsx';
 import { succeeds } from '../../app/attempt.ts';
 import { readAll } from '../../app/use-app.ts';
+import { currentTexts } from '../../i18n/use-texts.ts';
 
 const undoDelayMs = 8000;
 
@@ -26,7 +26,7 @@ export function undoable({ message, act }: Undoable): void {
     message,
     timeoutMs: undoDelayMs,
     action: {
-      label: i18next.t('common.undo'),
+      label: currentTexts().t('common.undo'),
       onPress: () => {
         window.clearTimeout(timer);
         void readAll();

@@ -1,9 +1,9 @@
 // The next step after a run whose model cannot be trained. It takes the place of "Resume", which would fail again.
 
-import type { TFunction } from 'i18next';
 import { unfitModelOf, type RunSummary } from '../../../src-main/contract/index.ts';
 import type { ErrorAction } from '../../components/error-actions.tsx';
 import { go, type Place } from '../../app/places.ts';
+import type { Translate } from '../../i18n/use-texts.ts';
 
 function setupOf({ trial, dataset: used }: RunSummary): Place {
   const [dataset] = (trial === null ? used : trial.dataset)?.split('@') ?? [];
@@ -11,7 +11,7 @@ function setupOf({ trial, dataset: used }: RunSummary): Place {
 }
 
 /** Returns null if the run failed for another reason. */
-export function anotherModel(t: TFunction, run: RunSummary): ErrorAction | null {
+export function anotherModel(t: Translate, run: RunSummary): ErrorAction | null {
   if (unfitModelOf(run.failure) === null) return null;
   const title = t('generate.unfit.choose');
   const button = { label: title, onPress: () => go(setupOf(run)), isPrimary: true };

@@ -1,9 +1,9 @@
 // Renders a consent record from the form's values: what is allowed, what stays on this computer, what is sent and what cannot be undone.
 
 import type { ReactElement, ReactNode } from 'react';
-import { Trans } from 'react-i18next';
 import { FactList } from '../../components/fact-list.tsx';
 import { Logo } from '../../components/logo.tsx';
+import { bold, WithBold } from '../../components/with-bold.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import './governance.css';
 
@@ -25,12 +25,11 @@ export function ConsentRecord(props: ConsentRecordProps): ReactElement {
   const unnamed = t('importing.permission.unnamed');
   const named = (value: string): string => (value === '' ? unnamed : value);
   const filled = {
-    hospital: named(hospital),
-    rows,
-    noun,
+    hospital: bold(named(hospital)),
+    rows: bold(`${rows} ${noun}`),
     years,
-    study: named(study),
-    until: named(until),
+    study: bold(named(study)),
+    until: bold(named(until)),
   };
   return (
     <section className="consent-record" aria-label={caption}>
@@ -40,7 +39,7 @@ export function ConsentRecord(props: ConsentRecordProps): ReactElement {
         </span>
         <p className="caption">{caption}</p>
         <p className="statement">
-          <Trans i18nKey="importing.permission.statement" values={filled} components={{ b: <b /> }} />
+          <WithBold text={t('importing.permission.statement', filled)} />
         </p>
         <FactList
           facts={[

@@ -1,6 +1,5 @@
 // The study office's commands on a study, shared by all controls that trigger them. Outcomes and failures are reported in toasts.
 
-import i18next from 'i18next';
 import type { OfficeAction } from '../../../src-main/contract/index.ts';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
@@ -9,6 +8,7 @@ import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { showOpened } from '../studies/study-commands.ts';
+import { currentTexts } from '../../i18n/use-texts.ts';
 
 /** Lets the user pick a study's folder in the system's dialog, and opens that study. */
 export async function openOffice(): Promise<void> {
@@ -16,7 +16,7 @@ export async function openOffice(): Promise<void> {
   if (chosen === undefined || chosen === null) return;
   const record = await attempt(api.office.open({ ticket: chosen.ticket }));
   if (record === undefined) return;
-  toasts.show({ message: i18next.t('office.list.opened', { title: record.study?.title ?? record.folderName }) });
+  toasts.show({ message: currentTexts().t('office.list.opened', { title: record.study?.title ?? record.folderName }) });
   go({ kind: 'study', id: record.id, tab: null });
 }
 
@@ -26,7 +26,7 @@ export async function openOffice(): Promise<void> {
  */
 export async function give(id: string, wish: OfficeAction, hospital = ''): Promise<boolean> {
   const isDone = await succeeds(api.office.order({ id, wish }));
-  if (isDone) toasts.show({ message: i18next.t(`office.done.${wish.kind}`, { hospital }) });
+  if (isDone) toasts.show({ message: currentTexts().t(`office.done.${wish.kind}`, { hospital }) });
   return isDone;
 }
 
@@ -54,7 +54,7 @@ export async function renewPolicy(id: string, file: File): Promise<void> {
     const { ticket } = await takeFile(file, new AbortController().signal);
     await api.office.renewPolicy({ id, ticket });
   };
-  if (await succeeds(renew())) toasts.show({ message: i18next.t('office.done.policy') });
+  if (await succeeds(renew())) toasts.show({ message: currentTexts().t('office.done.policy') });
 }
 
 export async function tryAgain(id: string): Promise<void> {

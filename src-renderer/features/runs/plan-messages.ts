@@ -1,11 +1,10 @@
 // Formats values from a run's plan for display.
 
-import type { TFunction } from 'i18next';
 import { decodePlan, type RunPlan, type RunSummary } from '../../../src-main/contract/index.ts';
-import type { Format } from '../../i18n/use-texts.ts';
+import type { Format, Translate } from '../../i18n/use-texts.ts';
 
 /** Translates a partition scheme such as `iid` or `dirichlet:0.5`. */
-export function describePartition(partition: string, t: TFunction, format: Format): string {
+export function describePartition(partition: string, t: Translate, format: Format): string {
   const alpha = Number(/^dirichlet:(.+)$/.exec(partition)?.[1] ?? Number.NaN);
   if (Number.isFinite(alpha)) return t('runs.partition.dirichlet', { alpha: format.number(alpha) });
   return partition === 'iid' || partition === 'hospital' ? t(`runs.partition.${partition}`) : partition;
@@ -23,7 +22,7 @@ export function describeRates(rate: number, format: Format): string {
 }
 
 /** Describes the epochs that ran if they are known, and otherwise the planned ones. */
-export function describeEpochs(plan: RunPlan, { epochsRun }: RunSummary, t: TFunction, format: Format): string {
+export function describeEpochs(plan: RunPlan, { epochsRun }: RunSummary, t: Translate, format: Format): string {
   const count = epochsRun ?? plan.training.epochs;
   const values = { count, epochs: format.number(count) };
   const { linear, areEpochsOpen } = decodePlan(plan);

@@ -1,6 +1,5 @@
 // Builds a run's key figures: model quality, gain over local-only training, data sent, privacy and duration. Each says what it is based on.
 
-import type { TFunction } from 'i18next';
 import {
   accuracyOf,
   compareWithLocalOnly,
@@ -14,14 +13,14 @@ import {
 } from '../../../src-main/contract/index.ts';
 import type { KeyFigure } from '../../components/key-figures.tsx';
 import type { ResultMessages } from '../../app/result-messages.ts';
-import type { Format } from '../../i18n/use-texts.ts';
+import type { Format, Translate } from '../../i18n/use-texts.ts';
 import { lastCombined, measureOfRun, runLines } from './run-lines.ts';
 
 /** @param record The full record, used to show an unfinished run's latest score. Null if only the summary is available. */
 export function summaryFigures(
   run: RunSummary,
   record: RunRecord | null,
-  t: TFunction,
+  t: Translate,
   format: Format,
   results: ResultMessages,
 ): readonly KeyFigure[] {
@@ -42,7 +41,7 @@ export function summaryFigures(
   ];
 }
 
-function privacyFigure({ hiding }: RunSummary, t: TFunction, format: Format): KeyFigure {
+function privacyFigure({ hiding }: RunSummary, t: Translate, format: Format): KeyFigure {
   const label = { id: 'privacy', label: t('runs.figures.privacy'), meaning: t('runs.meaning.epsilon') };
   if (hiding === null)
     return { ...label, figure: t('runs.figures.privacyOff'), detail: t('runs.figures.privacyDetail') };
@@ -56,7 +55,7 @@ function privacyFigure({ hiding }: RunSummary, t: TFunction, format: Format): Ke
 function qualityFigure(
   run: RunSummary,
   record: RunRecord | null,
-  t: TFunction,
+  t: Translate,
   format: Format,
   results: ResultMessages,
 ): KeyFigure {
@@ -95,7 +94,7 @@ function qualityFigure(
   };
 }
 
-function gainFigure(run: RunSummary, t: TFunction, results: ResultMessages): KeyFigure {
+function gainFigure(run: RunSummary, t: Translate, results: ResultMessages): KeyFigure {
   const comparison = compareWithLocalOnly(mainMetrics(run), run.localOnly);
   const label = t('runs.figures.gain');
   const [shared, own] = [mainMetrics(run)?.rouge1, run.localOnly?.rouge1];
@@ -128,7 +127,7 @@ function gainFigure(run: RunSummary, t: TFunction, results: ResultMessages): Key
   };
 }
 
-function timeFigure(run: RunSummary, seconds: number, t: TFunction, format: Format): KeyFigure {
+function timeFigure(run: RunSummary, seconds: number, t: Translate, format: Format): KeyFigure {
   const rounds = { count: run.roundsDone, rounds: format.count(run.roundsDone) };
   return {
     id: 'time',

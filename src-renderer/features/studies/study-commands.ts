@@ -1,6 +1,5 @@
 // The commands on a study that buttons, menus and shortcuts share. Most report their failure or outcome in a toast.
 
-import i18next from 'i18next';
 import { create } from 'zustand';
 import type { ChosenFile, FailureRecord, StudyView } from '../../../src-main/contract/index.ts';
 import { toasts } from '../../components/toast.tsx';
@@ -11,8 +10,8 @@ import { failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { appStore } from '../../app/use-app.ts';
-import { languageOf } from '../../i18n/locale.ts';
 import { undoable } from '../frame/undoable.ts';
+import { currentTexts } from '../../i18n/use-texts.ts';
 
 export const showOpened = ({ id, state }: StudyView): void =>
   go({ kind: 'study', id, tab: state === 'invited' ? 'terms' : null });
@@ -70,19 +69,19 @@ export function removeStudy({ id, terms }: StudyView): void {
   go({ kind: 'studies' });
   appStore.setState(({ studies }) => ({ studies: withoutEntry(studies, id) }));
   undoable({
-    message: i18next.t('common.removing', { name: terms.title }),
+    message: currentTexts().t('common.removing', { name: terms.title }),
     act: async () => await api.studies.remove({ id }),
   });
 }
 
 export async function checkServer({ id, terms }: StudyView): Promise<void> {
   if (await succeeds(api.studies.checkServer({ id })))
-    toasts.show({ message: i18next.t('trust.server.asked', { title: terms.title }) });
+    toasts.show({ message: currentTexts().t('trust.server.asked', { title: terms.title }) });
 }
 
 /** Exports the summary page for colleagues and the ethics board, in the app's language. */
 export async function exportStudyPage({ id, terms }: StudyView, format: 'html' | 'pdf'): Promise<void> {
-  const asked = { id, title: terms.title, language: languageOf(i18next.language), format };
+  const asked = { id, title: terms.title, language: currentTexts().language, format };
   showSavedToast(await attempt(api.studies.exportPage(asked)), 'runs.exported.report');
 }
 

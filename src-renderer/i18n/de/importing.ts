@@ -289,7 +289,7 @@ export const importing: Texts<typeof english> = {
     years: ' von {{years}}',
     rows: 'Zeilen',
     statement:
-      'Im Namen von <b>{{hospital}}</b> erlaube ich, <b>{{rows}} {{noun}}</b>{{years}} zum Training eines Modells im Projekt <b>{{study}}</b> zu benutzen, bis <b>{{until}}</b>.',
+      'Im Namen von {{hospital}} erlaube ich, {{rows}}{{years}} zum Training eines Modells im Projekt {{study}} zu benutzen, bis {{until}}.',
     unnamed: '…',
     stays: 'Bleibt auf diesem Computer:',
     staysText: 'alle Zeilen, Spalten und Patienten-IDs.',

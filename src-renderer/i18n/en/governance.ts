@@ -25,7 +25,7 @@ export const governance = defineTexts({
     'face-photo': 'Photographs',
     'other-code': 'Other unique codes',
   },
-  /** The terms of the Data Use Ontology. Keys use a hyphen, because i18next treats a colon as a namespace separator. */
+  /** The terms of the Data Use Ontology. Their keys have a hyphen in place of the colon. */
   uses: {
     'DUO-0000004': 'No restriction',
     'DUO-0000042': 'General research',

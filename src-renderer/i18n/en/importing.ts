@@ -276,7 +276,7 @@ export const importing = defineTexts({
     years: ' from {{years}}',
     rows: 'rows',
     statement:
-      'On behalf of <b>{{hospital}}</b> I allow <b>{{rows}} {{noun}}</b>{{years}} to be used to train a model in the project <b>{{study}}</b>, until <b>{{until}}</b>.',
+      'On behalf of {{hospital}} I allow {{rows}}{{years}} to be used to train a model in the project {{study}}, until {{until}}.',
     unnamed: '…',
     stays: 'Stays on this computer:',
     staysText: 'all rows, columns and patient IDs.',

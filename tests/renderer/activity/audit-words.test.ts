@@ -1,14 +1,12 @@
-import { createInstance } from 'i18next';
 import { expect, it } from 'vitest';
 import { auditActions } from '../../../src-enclave/common/schemas/datasets/audit-event.ts';
 import { testRunStudy } from '../../../src-enclave/common/schemas/results/test-run.ts';
 import type { AuditLine } from '../../../src-main/contract/index.ts';
 import { auditWords } from '../../../src-renderer/features/activity/audit-words.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { formatFor, sayWith } from '../../../src-renderer/i18n/use-texts.ts';
+import { textsIn } from '../../../src-renderer/i18n/use-texts.ts';
 
-const t = await createInstance().init({ lng: 'de', resources: { de: { translation: de } } });
-const { actionOf, objectOf, countsOf } = auditWords(sayWith(t), formatFor('de'));
+const { say, format } = textsIn('de');
+const { actionOf, objectOf, countsOf } = auditWords(say, format);
 
 function lineOf(event: Partial<NonNullable<AuditLine['event']>>): AuditLine {
   const whole = { action: 'settings.changed', role: 'steward', outcome: 'done', ...event } as const;

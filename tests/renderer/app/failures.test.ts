@@ -1,15 +1,14 @@
 // Every failure that can reach the screen has words, in every language, and a public code.
 
 import { globSync, readFileSync } from 'node:fs';
-import i18next from 'i18next';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { publicCodes, RemoteFailure } from '../../../src-main/contract/index.ts';
 import { describeFailure, failureOf } from '../../../src-renderer/app/failures.ts';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
-import { initI18n } from '../../../src-renderer/i18n/init.ts';
+import { currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
-beforeAll(() => initI18n('en'));
+beforeAll(() => changeLocale('en'));
 
 describe.each([
   ['English', en.errors],
@@ -31,7 +30,7 @@ describe.each([
 
 describe('a failure on screen', () => {
   it('has the title and advice for its code, the public code and the detail message', () => {
-    expect(describeFailure(i18next.t, { code: 'disk-full', detail: 'Full while writing.' })).toEqual({
+    expect(describeFailure(currentTexts().t, { code: 'disk-full', detail: 'Full while writing.' })).toEqual({
       title: 'The disk is full.',
       todo: en.errors['disk-full'].todo,
       code: 'CL-SYS-101',
@@ -42,15 +41,15 @@ describe('a failure on screen', () => {
 
   it('uses the withdrawal text if a withdrawal caused it, whatever its code', () => {
     const failure = { code: 'not-permitted', detail: 'This ended here.' };
-    expect(describeFailure(i18next.t, failure).title).toBe(en.errors['not-permitted'].title);
-    expect(describeFailure(i18next.t, { ...failure, withdrawal: 'WC-0002' })).toMatchObject({
+    expect(describeFailure(currentTexts().t, failure).title).toBe(en.errors['not-permitted'].title);
+    expect(describeFailure(currentTexts().t, { ...failure, withdrawal: 'WC-0002' })).toMatchObject({
       title: en.errors['people-withdrawn'].title,
       code: publicCodes['people-withdrawn'],
     });
   });
 
   it('is shown as an internal error if its code is unknown', () => {
-    expect(describeFailure(i18next.t, { code: 'made-up', detail: '' }).code).toBe('CL-APP-001');
+    expect(describeFailure(currentTexts().t, { code: 'made-up', detail: '' }).code).toBe('CL-APP-001');
   });
 
   it('keeps the code and message of a remote failure, but hides the message of any other error', () => {
@@ -62,18 +61,18 @@ describe('a failure on screen', () => {
   });
 });
 
-it('shows a failure’s own message in the user’s language', async () => {
+it('shows a failure’s own message in the user’s language', () => {
   const sentence = { code: 'failures.tooManyRows', args: { name: 'a.csv', limit: 5000 } };
   const failure = failureOf(new RemoteFailure('data-invalid', 'a.csv has more than 5,000 rows.', sentence));
-  expect(describeFailure(i18next.t, failure)).toMatchObject({ detail: failure.detail, isEnglish: true });
-  await i18next.changeLanguage('de');
-  onTestFinished(async () => void (await i18next.changeLanguage('en')));
-  expect(describeFailure(i18next.t, failure)).toMatchObject({
+  expect(describeFailure(currentTexts().t, failure)).toMatchObject({ detail: failure.detail, isEnglish: true });
+  changeLocale('de');
+  onTestFinished(() => changeLocale('en'));
+  expect(describeFailure(currentTexts().t, failure)).toMatchObject({
     detail: 'a.csv hat mehr als 5.000 Zeilen.',
     isEnglish: false,
   });
   const newer = { ...failure, sentence: { code: 'failures.fromTheFuture' } };
-  expect(describeFailure(i18next.t, newer)).toMatchObject({ detail: failure.detail, isEnglish: true });
+  expect(describeFailure(currentTexts().t, newer)).toMatchObject({ detail: failure.detail, isEnglish: true });
 });
 
 it('has no screen that shows the English detail of a failure without translating it', () => {

@@ -1,12 +1,10 @@
 // Every sentence that a verdict can have exists in every language, with all its values filled.
 
-import i18next from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { RunNow, RunState } from '../../../src-main/contract/index.ts';
-import { sayWith } from '../../../src-renderer/i18n/use-texts.ts';
+import { currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 import { runStatus, type StatusSentence } from '../../../src-renderer/features/home/status-verdict.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
-import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { enclave, metrics, runNow, startMs, summary } from '../records.ts';
 
 const phases: readonly RunNow['phase'][] = [
@@ -88,14 +86,14 @@ function allSentences(): ReadonlyMap<string, StatusSentence> {
 
 const sentences = allSentences();
 
-beforeAll(() => initI18n('en'));
+beforeAll(() => changeLocale('en'));
 
-describe.each(['en', 'de'])('status sentences in %s', (locale) => {
-  it('exist and have no unfilled placeholder', async () => {
-    await i18next.changeLanguage(locale);
+describe.each(['en', 'de'] as const)('status sentences in %s', (locale) => {
+  it('exist and have no unfilled placeholder', () => {
+    changeLocale(locale);
     for (const { key, values, plural } of sentences.values()) {
       const given = Object.fromEntries(Object.keys(values).map((name) => [name, 'X']));
-      const text = sayWith(i18next.t)(`home.status.${key}`, {
+      const text = currentTexts().say(`home.status.${key}`, {
         ...given,
         ...(plural === undefined ? {} : { count: plural }),
       });

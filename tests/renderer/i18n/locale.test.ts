@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { changeLocale, initI18n } from '../../../src-renderer/i18n/init.ts';
 import { chooseLocale } from '../../../src-renderer/i18n/locale.ts';
-import { formatFor } from '../../../src-renderer/i18n/use-texts.ts';
-import i18next from 'i18next';
+import { textsIn, currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
 test('the first supported language is chosen', () => {
   expect(chooseLocale(['fr-FR', 'de-AT', 'en-US'])).toBe('de');
@@ -10,12 +8,12 @@ test('the first supported language is chosen', () => {
   expect(chooseLocale(['en-XA'])).toBe('en-XA');
 });
 
-test('the pseudo-locale has English numbers', () => expect(formatFor('en-XA').count(1204)).toBe('1,204'));
+test('the pseudo-locale has English numbers', () => expect(textsIn('en-XA').format.count(1204)).toBe('1,204'));
 
-test('numbers in a text are formatted for the current language', async () => {
-  initI18n('en');
-  const said = (): string => i18next.t('importing.identifiers.setAside', { count: 1204 });
+test('numbers in a text are formatted for the current language', () => {
+  changeLocale('en');
+  const said = (): string => currentTexts().t('importing.identifiers.setAside', { count: 1204 });
   expect(said()).toContain('1,204 ');
-  await changeLocale('de');
+  changeLocale('de');
   expect(said()).toContain('1.204 ');
 });

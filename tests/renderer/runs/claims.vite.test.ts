@@ -6,13 +6,13 @@ import { expect, it } from 'vitest';
 import { sayForms } from '../../../src-enclave/common/i18n/form-messages.ts';
 import { describeCount, sayCalibration, type RunPoint, type RunState } from '../../../src-main/contract/index.ts';
 import { NotLearningNote } from '../../../src-renderer/features/runs/not-learning-note.tsx';
-import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
 import { summary } from '../records.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
+import { changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
 it('quotes the validation set in its advice to stop, and gives that advice only during the run', () => {
-  initI18n('en');
+  changeLocale('en');
   const point = (split: RunPoint['split'], examples: number): RunPoint => ({
     setting: 'federated',
     hospital: null,

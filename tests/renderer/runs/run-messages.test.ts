@@ -1,18 +1,17 @@
 // The figures, rows and settings of runs, in words.
 
-import i18next from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { hospitalRows, worseOff } from '../../../src-renderer/features/runs/hospital-rows.ts';
 import { describePartition, describeRates } from '../../../src-renderer/features/runs/plan-messages.ts';
 import { summaryFigures } from '../../../src-renderer/features/runs/summary-figures.ts';
 import { createFormat } from '../../../src-enclave/common/i18n/number-format.ts';
 import { resultMessagesFor } from '../../../src-renderer/app/result-messages.ts';
-import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { metrics, plan, point, record, summary } from '../records.ts';
+import { currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
 const format = createFormat('en', 'UTC');
 beforeAll(() => {
-  initI18n('en');
+  changeLocale('en');
 });
 
 const finished = summary({
@@ -27,7 +26,7 @@ const finished = summary({
 describe('the figures of a run', () => {
   const figuresOf = (...args: [Parameters<typeof summaryFigures>[0], Parameters<typeof summaryFigures>[1]]) =>
     new Map(
-      summaryFigures(...args, i18next.t, format, resultMessagesFor('en')).map(({ id, figure, detail }) => [
+      summaryFigures(...args, currentTexts().t, format, resultMessagesFor('en')).map(({ id, figure, detail }) => [
         id,
         `${figure} | ${typeof detail === 'string' ? detail : ''}`,
       ]),
@@ -104,8 +103,8 @@ describe('the rows of hospitals', () => {
 
 describe('the settings of a run', () => {
   it('are formatted as readable text', () => {
-    expect(describePartition('dirichlet:0.5', i18next.t, format)).toBe('different (Dirichlet, α 0.5)');
-    expect(describePartition('iid', i18next.t, format)).toBe('similar: rows assigned at random');
+    expect(describePartition('dirichlet:0.5', currentTexts().t, format)).toBe('different (Dirichlet, α 0.5)');
+    expect(describePartition('iid', currentTexts().t, format)).toBe('similar: rows assigned at random');
     expect([0.02, 0.015, 1, 5e-5].map((rate) => describeRates(rate, format))).toEqual([
       '0.02',
       '0.015',

@@ -5,8 +5,8 @@ import { renderToString } from 'react-dom/server';
 import { expect, it, onTestFinished } from 'vitest';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import { DataWarnings } from '../../../src-renderer/features/studies/data-warnings.tsx';
-import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { studyView } from '../../support/screens/study-views.ts';
+import { changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
 const warnings = [
   { code: 'linear-stage-abandoned', atMs: 0 },
@@ -16,8 +16,8 @@ const warnings = [
 
 /** Returns the markup that is in view, and that of the collapsed section. */
 function render(state: StudyView['state']): readonly string[] {
-  initI18n('de');
-  onTestFinished(() => initI18n('en'));
+  changeLocale('de');
+  onTestFinished(() => changeLocale('en'));
   const view = studyView();
   const study = { ...view, state, progress: { ...view.progress, warnings } };
   return renderToString(createElement(DataWarnings, { study, padBooks: [] })).split('<details');

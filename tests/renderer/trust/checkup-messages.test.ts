@@ -1,14 +1,12 @@
 // Every line of a check-up has words for every verdict and each of its causes, in every language, with no argument left open.
 
-import i18next from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { checkCauses, checkLineSchema, type CheckLine } from '../../../src-main/contract/index.ts';
-import { sayWith } from '../../../src-renderer/i18n/use-texts.ts';
+import { currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 import { checkMessages, shapeOf, sortLines, summaryOf } from '../../../src-renderer/features/trust/checkup-messages.ts';
 import { createFormat } from '../../../src-enclave/common/i18n/number-format.ts';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
-import { changeLocale, initI18n } from '../../../src-renderer/i18n/init.ts';
 
 const ids = checkLineSchema.shape.id.options;
 const verdictSchema = checkLineSchema.shape.verdict;
@@ -50,12 +48,12 @@ const cases = ids.flatMap((id) =>
   verdicts.flatMap((verdict) => causesOf(id, verdict).map((cause) => [id, verdict, cause] as const)),
 );
 
-beforeAll(() => initI18n('en'));
+beforeAll(() => changeLocale('en'));
 
 describe.each(['en', 'de'] as const)('a check-up in %s', (locale) => {
-  it.each(cases)('has texts for %s when it is %s (%s)', async (id, verdict, cause) => {
-    await changeLocale(locale);
-    const words = checkMessages(line(id, verdict, cause), sayWith(i18next.t), createFormat(locale));
+  it.each(cases)('has texts for %s when it is %s (%s)', (id, verdict, cause) => {
+    changeLocale(locale);
+    const words = checkMessages(line(id, verdict, cause), currentTexts().say, createFormat(locale));
     const { title, found, why, fix } = words;
     for (const text of [title, found, why, ...(fix === null ? [] : [fix])]) {
       expect(text).not.toContain('trust.checkup');
@@ -82,21 +80,21 @@ describe.each(['en', 'de'] as const)('a check-up in %s', (locale) => {
 });
 
 describe('the lines of a check-up', () => {
-  it('show sizes in human-readable units', async () => {
-    await changeLocale('en');
-    const { found } = checkMessages(line('disk', 'caution'), sayWith(i18next.t), createFormat('en'));
+  it('show sizes in human-readable units', () => {
+    changeLocale('en');
+    const { found } = checkMessages(line('disk', 'caution'), currentTexts().say, createFormat('en'));
     expect(found).toContain('Only 1.4 GB is free');
   });
 
-  it('give a clock’s offset and the permitted limit', async () => {
-    const words = async (locale: 'en' | 'de', offMs: number): Promise<string> => {
-      await changeLocale(locale);
+  it('give a clock’s offset and the permitted limit', () => {
+    const words = (locale: 'en' | 'de', offMs: number): string => {
+      changeLocale(locale);
       const off = { ...line('clock', 'proved', 'behind'), args: { host, offMs, limitMs: 60_000 } };
-      return checkMessages(off, sayWith(i18next.t), createFormat(locale)).found.replaceAll('\u00a0', ' ');
+      return checkMessages(off, currentTexts().say, createFormat(locale)).found.replaceAll('\u00a0', ' ');
     };
-    expect(await words('en', 4000)).toBe('This clock is 4 s behind study.example.org:7443 (limit: 60 s).');
-    expect(await words('en', 600_000)).toBe('This clock is 10 min behind study.example.org:7443 (limit: 60 s).');
-    expect(await words('de', 4000)).toBe('Diese Uhr geht gegenüber study.example.org:7443 4 s nach (Grenze: 60 s).');
+    expect(words('en', 4000)).toBe('This clock is 4 s behind study.example.org:7443 (limit: 60 s).');
+    expect(words('en', 600_000)).toBe('This clock is 10 min behind study.example.org:7443 (limit: 60 s).');
+    expect(words('de', 4000)).toBe('Diese Uhr geht gegenüber study.example.org:7443 4 s nach (Grenze: 60 s).');
   });
 
   it('are sorted with problems first, and otherwise keep their order', () => {

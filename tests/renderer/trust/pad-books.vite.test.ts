@@ -8,11 +8,11 @@ import { PadBooks } from '../../../src-renderer/features/trust/pad-books.tsx';
 import { lastLoss, roundsOf, withoutUnitOf, type PadLoss } from '../../../src-renderer/features/trust/pad-facts.ts';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
-import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
 import type { Locale } from '../../../src-renderer/i18n/locale.ts';
 import { studyView } from '../../support/screens/study-views.ts';
 import { padBook } from '../records.ts';
+import { changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
 const states = padBookSchema.shape.state.options;
 
@@ -28,7 +28,7 @@ function render(
   book: PadBookRecord,
   { locale = 'en', roundBytes = null, each = 'round', hasDialog = true, loss = null }: Options = {},
 ): string {
-  initI18n(locale);
+  changeLocale(locale);
   const onAdd = hasDialog ? () => {} : null;
   const books = createElement(PadBooks, {
     books: [book],

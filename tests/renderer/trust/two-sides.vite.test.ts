@@ -3,9 +3,9 @@ import { renderToString } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import { TwoSides } from '../../../src-renderer/features/trust/two-sides.tsx';
-import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
 import { hardwareStudy, sendingStudy } from '../../support/screens/study-views.ts';
+import { changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
 const study = hardwareStudy();
 const secure: StudyView = { ...study, terms: { ...study.terms, aggregation: { rule: 'mean', secure: true } } };
@@ -26,7 +26,7 @@ it.each([
   ['a validator that was invited later', validating(study, ['oak', 'pine']), ownCounts],
   ['a validator in a split study', validating(sendingStudy(), ['fir', 'oak']), summedCounts],
 ])('says what the server sees: %s', (_, view, expected) => {
-  initI18n('en');
+  changeLocale('en');
   const diagram = createElement(TwoSides, { study: view });
   expect(renderToString(createElement(LocaleProvider, null, diagram))).toContain(expected);
 });

@@ -7,7 +7,7 @@ import type { WithdrawalEffect } from '../../../src-main/contract/index.ts';
 vi.resetModules();
 vi.doMock('../../../src-renderer/app/use-app.ts', () => ({ useApp: () => null }));
 const { EffectCard } = await import('../../../src-renderer/features/withdrawal/effect-card.tsx');
-const { initI18n } = await import('../../../src-renderer/i18n/init.ts');
+const { changeLocale } = await import('../../../src-renderer/i18n/use-texts.ts');
 const { LocaleProvider } = await import('../../../src-renderer/i18n/locale-provider.tsx');
 afterAll(() => {
   vi.doUnmock('../../../src-renderer/app/use-app.ts');
@@ -31,7 +31,7 @@ it.each([
   ['de', 'Der Server von wards ist nicht attestiert.'],
   ['en', 'The server of wards is not attested.'],
 ] as const)('warns of an unattested server, even before a round is complete (%s)', (language, warning) => {
-  initI18n(language);
+  changeLocale(language);
   expect(cardWith({ hasUnattestedServer: true })).toContain(warning);
   expect(cardWith({ hasUnattestedServer: true, firstRound: null, lastRound: null })).toContain(warning);
   expect(cardWith({})).not.toContain(warning);
