@@ -2,10 +2,8 @@
 // an adaptive length and the turns of small hospitals all change it.
 
 import { sumBy, sumOf } from '../common/base/sums.ts';
-import { policyOf } from '../common/options/tuning-policy.ts';
 import { decodePlan } from '../common/schemas/results/decode-plan.ts';
 import type { RunEvent, RunPlan } from '../common/schemas/results/run-events.ts';
-import { supports } from '../common/schemas/tasks/index.ts';
 
 type Step = Extract<RunEvent, { kind: 'step' }>;
 
@@ -46,9 +44,7 @@ export class EpochsRead {
     return mode === 'steps' ? (this.#ofHospitals(plan) ?? (linear ? bySteps : {})) : bySteps;
   }
 
-  #ofHospitals({ data, training, federation }: RunPlan): EpochsRun | null {
-    // Up to release 0.4.0, the steps of entity and generative models counted words or tokens instead of rows.
-    if (!supports(data.task, 'head-first') && !policyOf(training).treatsModesAlike) return null;
+  #ofHospitals({ federation }: RunPlan): EpochsRun | null {
     const hospitals = (federation?.hospitals ?? []).map(({ id, examples }) => ({
       examples,
       epochs: this.#byHospital.get(id)?.epochs ?? 0,

@@ -7,6 +7,7 @@ import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.t
 import { findingLines } from '../../src-enclave/common/i18n/finding-messages.ts';
 import type { Metrics, RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { findingOf } from '../../src-enclave/common/schemas/results/run-finding.ts';
+import { eventMigration } from '../../src-enclave/migrations/run-events.ts';
 import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { rareFindingEvents } from '../support/screens/finding-scenarios.ts';
 
@@ -69,7 +70,8 @@ describe('the result of a rare finding', () => {
       const { federated, localOnly: _alone, centralised: _pooled, ...rest } = event;
       return { ...rest, federated: older(expectDefined(federated, 'metrics')) };
     });
-    expect(inApp(stored)[0]).toBe(headline);
-    expect(renderReport(stored)).toContain('F1 of the positive label per round');
+    const migrated = stored.map(eventMigration());
+    expect(inApp(migrated)[0]).toBe(headline);
+    expect(renderReport(migrated)).toContain('F1 of the positive label per round');
   });
 });

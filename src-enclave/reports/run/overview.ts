@@ -7,7 +7,6 @@ import { resultNumbers } from '../../common/i18n/finding-messages.ts';
 import { findMain, type Finding } from './findings.ts';
 import { formatMoment } from '../format.ts';
 import type { Block, Headline, KeyFigure } from '../render/blocks.ts';
-import { macroF1OfOccurring } from '../../ml/training/evaluation/confusion.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from './run-view.ts';
 import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { formMessages } from '../../common/i18n/form-messages.ts';
@@ -80,9 +79,8 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
       value: numbers.percent(metrics.accuracy),
       note: `${resultNumbers(language).interval(intervalOf({ ...metrics, share: metrics.accuracy }))} · ${rows}`,
     });
-  // Recompute macro-F1, because older versions stored one that counted 0 for labels without any row.
-  const f1 = main.confusion === null ? metrics.macroF1 : macroF1OfOccurring(main.confusion.counts);
-  if (f1 !== undefined) figures.push({ name: say.macroF1, value: numbers.percent(f1), note: say.macroF1Note });
+  if (metrics.macroF1 !== undefined)
+    figures.push({ name: say.macroF1, value: numbers.percent(metrics.macroF1), note: say.macroF1Note });
   return figures;
 }
 
