@@ -15,6 +15,7 @@ import { addedFileNames } from './table/row-names.ts';
 import { SecondLabels } from './second-labels.ts';
 import { labelNamesOf, storeLabels, validLabels } from './table/store-labels.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
+import { logOnVersion } from './dataset-log.ts';
 
 /** A label with its row's redacted text and the person's keyed hash, which `listed` removes. */
 export type LabelledRow = ListedLabel &
@@ -132,14 +133,12 @@ export class LabelList {
   async decide({ row, labels: chosen, by, resolves }: LabelDecision, atMs: number): Promise<void> {
     const [known, labels] = [this.get(row), validLabels(this.card, chosen)];
     const { vault, log } = this.#data;
-    const { dataset, version } = this.card;
     const original = known.by ?? this.card.source.fileName;
     const isChanged = known.isSkipped || known.isOpen || labels.join() !== known.labels.join();
     if (isChanged) {
-      const object = { kind: 'dataset', id: dataset };
-      await log.append({ action: 'label.corrected', role: 'steward', outcome: 'done', object, counts: { version } });
+      await logOnVersion(log, this.card, 'label.corrected');
       // A withdrawal may have happened during the wait, and must not be followed by a new record about the person.
-      if (!this.isCurrent(dataset, atMs))
+      if (!this.isCurrent(this.card.dataset, atMs))
         throw failureFor('option-invalid', 'correctAgain', { title: this.card.title });
     }
     vault.database.transaction(() => {

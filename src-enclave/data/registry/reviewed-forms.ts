@@ -17,6 +17,7 @@ import { requireLocalUse } from './permission.ts';
 import { moveRowValues } from './row-values.ts';
 import type { PooledRow } from './stored-rows.ts';
 import { putOutcome } from './table/row-history.ts';
+import { logOnVersion } from './dataset-log.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 export type FormCard = DatasetCard & { readonly form: Form };
@@ -88,13 +89,7 @@ export async function saveForm(
   expectWholeForm(card, before, entries);
   const stated = new Map([...statedIn(before), ...values].map((one) => [one[0], one]));
   const outcome = outcomeOf(card.form.fields.map(({ name }) => stated.get(name) ?? [name, null]));
-  await data.log.append({
-    action: 'label.corrected',
-    role: 'steward',
-    outcome: 'done',
-    object: { kind: 'dataset', id: card.dataset },
-    counts: { version: card.version },
-  });
+  await logOnVersion(data.log, card, 'label.corrected');
   expectCurrent();
   data.vault.database.transaction(() => {
     putOutcome(data.vault, card, stored, { outcome, by, atMs });

@@ -2,12 +2,7 @@
 // never shows the model's prediction.
 
 import { useEffect, type ReactElement } from 'react';
-import {
-  hasLabelSets,
-  type DatasetCard,
-  type LabelAnswer,
-  type LabellingView,
-} from '../../../src-main/contract/index.ts';
+import { hasLabelSets, type DatasetCard, type LabellingView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { api, listen } from '../../app/api.ts';
@@ -17,23 +12,28 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { DescriptionSearch } from '../labelling/description-search.tsx';
 import { OnwardButtons } from '../labelling/next-step-buttons.tsx';
 import { StoppingAdvice } from '../labelling/stopping-advice.tsx';
-import { labelsIn, unpredictedLetter, type Letter } from './letter.ts';
+import type { Letter } from './letter.ts';
 import { useReviewer } from './review-store.ts';
 import { ReviewView } from './review-view.tsx';
 import { ReviewerField } from './reviewer-field.tsx';
-import { useKeyQueue } from './use-key-queue.ts';
+import { unpredictedLetter, useLabelQueue } from './use-label-queue.ts';
 
 export function LabellingQueue({ card }: { readonly card: DatasetCard }): ReactElement {
   const { t, format } = useTexts();
   const { dataset } = card;
-  const { view, failure, isWaiting, inTurn, forShownRow, inBackground, hide, settled } = useKeyQueue<LabellingView>();
+  const letterOf = ({ shown, toLabel, description }: LabellingView): Letter | null =>
+    shown && {
+      ...unpredictedLetter(shown, toLabel.labels, hasLabelSets(card.task)),
+      marks: shown.highlight ? [{ ...shown.highlight, field: shown.highlight.text, kind: 'passage' }] : [],
+      remark: description !== null && shown.highlight === null ? t('labelling.search.noHighlight') : undefined,
+    };
+  const { view, queue, inTurn, inBackground, settled } = useLabelQueue<LabellingView>(
+    dataset,
+    { ...api.labelling, answer: async (asked): Promise<LabellingView> => await api.labelling.answer({ ...asked, by }) },
+    letterOf,
+  );
   const by = useReviewer(view?.by ?? '');
-  const reload = (): void => inTurn(async () => await api.labelling.show({ dataset }));
-  const close = (): void => inBackground(async () => await api.labelling.close().then(() => null));
   useEffect(() => {
-    // A closed browser tab leaves its session open, and the next person must not undo its labels.
-    close();
-    reload();
     let isQueued = false;
     let isMounted = true;
     // A notification carries no text, so the new matches are fetched. That neither raises nor clears the error of a key press.
@@ -48,17 +48,8 @@ export function LabellingQueue({ card }: { readonly card: DatasetCard }): ReactE
     return () => {
       isMounted = false;
       stop();
-      close();
     };
   }, []);
-  const answer = (state: LabelAnswer['state'], labels: number[]): void =>
-    forShownRow(async ({ row }) => await api.labelling.answer({ dataset, row, state, labels, by }));
-  const letterOf = ({ shown, toLabel, description }: LabellingView): Letter | null =>
-    shown && {
-      ...unpredictedLetter(shown, toLabel.labels, hasLabelSets(card.task)),
-      marks: shown.highlight ? [{ ...shown.highlight, field: shown.highlight.text, kind: 'passage' }] : [],
-      remark: description !== null && shown.highlight === null ? t('labelling.search.noHighlight') : undefined,
-    };
   const isEnough = view?.progress.isEnough === true;
   const finish = async (): Promise<void> => {
     const isStillHere = rememberPlace();
@@ -92,19 +83,7 @@ export function LabellingQueue({ card }: { readonly card: DatasetCard }): ReactE
           {isEnough && <OnwardButtons dataset={dataset} isPrimary before={settled} />}
         </>
       }
-      queue={{
-        dataset,
-        letter: view === null ? undefined : letterOf(view),
-        failure,
-        canUndo: view?.canUndo === true,
-        save: (value) => answer('given', labelsIn(value)),
-        keepDraft: (value) => answer('open', labelsIn(value)),
-        skip: () => answer('skipped', []),
-        undo: () => inTurn(async () => await api.labelling.undo({ dataset })),
-        reload,
-        hide,
-        isWaiting,
-      }}
+      queue={queue}
       end={t('labelling.allRead')}
     >
       {view && (

@@ -99,15 +99,6 @@ export type AnswerProps<Answer> = { readonly letter: Letter; readonly answer: An
 export const labelsIn = (value: Value): number[] =>
   typeof value === 'object' && 'labels' in value ? value.labels : [];
 
-/** Returns a letter whose answer starts from the labels that were ticked so far. */
-export function unpredictedLetter(
-  { row, first, second, labels }: LabelText & { readonly row: number; readonly labels: readonly number[] },
-  names: readonly string[],
-  isSeveral: boolean,
-): Letter {
-  return { row, first, second, answer: { kind: 'labels', names, isSeveral, start: labels.length > 0 ? labels : null } };
-}
-
 /** Returns the predicted labels, or null if the prediction has a label that is not among the `names`. */
 export function predictedLabels(value: string, names: readonly string[]): readonly number[] | null {
   if (names.includes(value)) return [names.indexOf(value)];

@@ -1,35 +1,24 @@
 // Labels a second annotator's sample. It shows neither the first label, nor a prediction, nor the row's number.
 
-import { useEffect, type ReactElement } from 'react';
-import {
-  hasLabelSets,
-  type DatasetEntry,
-  type LabelAnswer,
-  type SecondSample,
-} from '../../../src-main/contract/index.ts';
+import type { ReactElement } from 'react';
+import { hasLabelSets, type DatasetEntry } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { go, rememberPlace } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { labelsIn, unpredictedLetter } from './letter.ts';
 import { ReviewView } from './review-view.tsx';
-import { useKeyQueue } from './use-key-queue.ts';
+import { unpredictedLetter, useLabelQueue } from './use-label-queue.ts';
 
 export function SecondQueue({ entry: { card, toLabel } }: { readonly entry: DatasetEntry }): ReactElement {
   const { t, format } = useTexts();
   const { dataset } = card;
-  const { view, failure, isWaiting, inTurn, forShownRow, inBackground, hide, settled } = useKeyQueue<SecondSample>();
-  const reload = (): void => inTurn(async () => await api.labels.showSample({ dataset }));
-  const close = (): void => inBackground(async () => await api.labels.close().then(() => null));
-  useEffect(() => {
-    // A closed browser tab leaves its review open, and the next person must not undo its labels.
-    close();
-    reload();
-    return close;
-  }, []);
-  const answer = (state: LabelAnswer['state'], labels: number[]): void =>
-    forShownRow(async ({ row }) => await api.labels.answerSample({ dataset, row, state, labels }));
+  const { showSample: show, answerSample: answer, undoSample: undo, close } = api.labels;
+  const { view, queue, settled } = useLabelQueue(
+    dataset,
+    { show, answer, undo, close },
+    ({ shown }) => shown && unpredictedLetter(shown, toLabel?.labels ?? card.labels, hasLabelSets(card.task)),
+  );
   const leave = async (finishes: boolean): Promise<void> => {
     const isStillHere = rememberPlace();
     await settled();
@@ -55,22 +44,7 @@ export function SecondQueue({ entry: { card, toLabel } }: { readonly entry: Data
           </Button>
         </>
       }
-      queue={{
-        dataset,
-        letter:
-          view === null
-            ? undefined
-            : view.shown && unpredictedLetter(view.shown, toLabel?.labels ?? card.labels, hasLabelSets(card.task)),
-        failure,
-        canUndo: view?.canUndo === true,
-        save: (value) => answer('given', labelsIn(value)),
-        keepDraft: (value) => answer('open', labelsIn(value)),
-        skip: () => answer('skipped', []),
-        undo: () => inTurn(async () => await api.labels.undoSample({ dataset })),
-        reload,
-        hide,
-        isWaiting,
-      }}
+      queue={queue}
       end={t('labels.sample.done')}
     >
       <p className="t2">{t('labels.sample.blind')}</p>

@@ -15,6 +15,7 @@ import { saveForm } from '../reviewed-forms.ts';
 import { keepEarlierValue, putOutcome } from './row-history.ts';
 import { storeLabels, validLabels } from './store-labels.ts';
 import { removeDraft } from './value-drafts.ts';
+import { logOnVersion } from '../dataset-log.ts';
 
 /** @throws Failure option-invalid. */
 function outcomeFor(card: DatasetCard, text: string, value: string | readonly Span[]): string {
@@ -28,15 +29,7 @@ function outcomeFor(card: DatasetCard, text: string, value: string | readonly Sp
 }
 
 async function logCorrection(table: DatasetTable): Promise<void> {
-  const { dataset, version } = table.card;
-  const object = { kind: 'dataset', id: dataset };
-  await table.data.log.append({
-    action: 'label.corrected',
-    role: 'steward',
-    outcome: 'done',
-    object,
-    counts: { version },
-  });
+  await logOnVersion(table.data.log, table.card, 'label.corrected');
   table.expectCurrent();
 }
 

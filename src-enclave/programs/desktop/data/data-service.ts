@@ -42,8 +42,7 @@ import { DataVault } from './data-vault.ts';
 import { egressHandlers } from './study-egress.ts';
 import { ImportWork } from './import-work.ts';
 import { otherQuestions } from '../../../data/registry/questions/other-questions.ts';
-import { createLabelService } from './label-service.ts';
-import { createLabelling } from './labelling.ts';
+import { createReviewService } from './review-service.ts';
 import { measuredRecall } from './measured-recall.ts';
 import { saveRecoverySheet } from './recovery-sheet.ts';
 import { signOffHandlers } from './sign-off.ts';
@@ -113,14 +112,12 @@ export function createDataService(options: DataServiceOptions): DataService {
     nowMs,
     paths,
   });
-  const labelling = createLabelling({
+  const reviews = createReviewService({
+    ...options,
     vault,
-    openReader: options.openReader,
-    nowMs,
     onProgress: (progress) => emit('labelling.progress', progress),
     onChanged: changed,
   });
-  const labels = createLabelService({ ...options, vault, endLabelling: labelling.end, onChanged: changed });
   const refusals = async (): Promise<StoredRefusals> => {
     const { state } = await vault.state();
     if (vault.data !== null) return await knownRefusals(vault.data);
@@ -135,7 +132,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     return Object.assign(open, { refusals });
   };
   const endWork = async (): Promise<void> => {
-    await Promise.all([work.endAll(), labelling.end(), labels.end()]);
+    await Promise.all([work.endAll(), reviews.end()]);
   };
   const end = async (): Promise<void> => {
     await endWork();
@@ -166,8 +163,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     },
     taskOf: (dataset) => findDataset(vault.expectOpen(), dataset).task,
     handlers: {
-      labelling: labelling.handlers,
-      labels: labels.handlers,
+      ...reviews.handlers,
       withdrawals: withdrawalHandlers({ vault, nowMs, onChanged: changed }),
       audit: {
         ...egressHandlers(ledger, nowMs),

@@ -9,32 +9,31 @@ import type {
   LikelyMistakes,
   SecondSample,
 } from '../../../common/schemas/datasets/label-review.ts';
-import type { LabelAnswer } from '../../../common/schemas/datasets/labelling.ts';
 import { cohensKappa } from '../../../common/schemas/results/kappa.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import { listed, type LabelList } from '../../../data/registry/label-list.ts';
 import { datasetAgreement, SecondLabels } from '../../../data/registry/second-labels.ts';
-import { validLabels } from '../../../data/registry/table/store-labels.ts';
 import type { TextReader } from '../../../workflows/runs/labelling/text-reader.ts';
 import { LabelCheck } from './label-check.ts';
+import { logOnVersion } from '../../../data/registry/dataset-log.ts';
+import { LabelQueue, type RowAnswer } from './label-queue.ts';
 
 export type ReviewOptions = { readonly openReader: () => Promise<TextReader>; readonly nowMs: () => number };
 
 const comparable = (name: string | null): string | undefined =>
   name?.normalize('NFKC').toLowerCase().replaceAll(/[\s.]/g, '');
 
-export class LabelReview {
+export class LabelReview extends LabelQueue<RowAnswer, RowAnswer> {
   readonly list: LabelList;
   readonly #data: HospitalData;
   readonly #options: ReviewOptions;
   readonly #second: SecondLabels;
   readonly #shown = new Set<number>();
-  /** The rows of the sample that were answered in this review, with the latest last. Undoing reaches no others. */
-  #answered: number[] = [];
   #check: LabelCheck | null = null;
 
   constructor(data: HospitalData, list: LabelList, options: ReviewOptions) {
+    super(list.card);
     [this.#data, this.list, this.#options] = [data, list, options];
     this.#second = new SecondLabels(data.vault, list.card);
   }
@@ -42,15 +41,7 @@ export class LabelReview {
   /** Returns a row's redacted text. The audit log counts each row once per review. @throws Failure option-invalid, disk-full. */
   async #text(row: number): Promise<LabelText> {
     const { first, second } = this.list.get(row);
-    const { dataset, version } = this.list.card;
-    if (!this.#shown.has(row))
-      await this.#data.log.append({
-        action: 'rows.shown',
-        role: 'steward',
-        outcome: 'done',
-        object: { kind: 'dataset', id: dataset },
-        counts: { rows: 1, version },
-      });
+    if (!this.#shown.has(row)) await logOnVersion(this.#data.log, this.list.card, 'rows.shown', { rows: 1 });
     this.#shown.add(row);
     return { first, second };
   }
@@ -86,33 +77,30 @@ export class LabelReview {
   }
 
   /** Returns the unfinished sample with its first unanswered row. @throws Failure option-invalid, disk-full. */
-  async showSample(): Promise<SecondSample> {
+  async view(): Promise<SecondSample> {
     const { rows, progress } = this.#unfinished();
     if (progress === null) throw failureFor('option-invalid', 'noSample');
     const open = rows.find(({ state }) => state === 'open');
     const shown = open === undefined ? null : { row: open.row, labels: open.labels, ...(await this.#text(open.row)) };
-    return { ...progress, canUndo: this.#answered.length > 0, shown };
+    return { ...progress, canUndo: this.canUndo, shown };
   }
 
-  /** @throws Failure option-invalid, disk-full. */
-  answerSample({ row, state, labels: ticked }: Omit<LabelAnswer, 'by'>): void {
-    const labels = state === 'skipped' ? [] : validLabels(this.list.card, ticked, state === 'given');
-    if (!this.#second.answer({ row, state, labels }, this.#options.nowMs()))
-      throw failureFor('option-invalid', 'rowNotInSample');
-    this.#answered = this.#answered.filter((other) => other !== row);
-    if (state !== 'open') this.#answered.push(row);
+  protected store(answer: RowAnswer): true {
+    if (this.#second.answer(answer, this.#options.nowMs())) return true;
+    throw failureFor('option-invalid', 'rowNotInSample');
   }
 
-  /** Reopens the row that this review answered last. In a multi-label task its labels stay ticked. */
-  undoSample(): void {
-    const last = this.#unfinished().rows.find(({ row }) => row === this.#answered.at(-1));
-    if (last !== undefined)
-      this.answerSample({ row: last.row, state: 'open', labels: hasLabelSets(this.list.card.task) ? last.labels : [] });
+  protected stored(row: number): RowAnswer | undefined {
+    return this.#unfinished().rows.find((one) => one.row === row);
+  }
+
+  protected reopen({ row }: RowAnswer, ticked: number[]): void {
+    this.store({ row, state: 'open', labels: ticked });
   }
 
   finishSample(): void {
     this.#second.finishSample();
-    this.#answered = [];
+    this.forgetAnswers();
   }
 
   agreement(): AgreementView {

@@ -24,6 +24,8 @@ import { labelsValue } from '../../../data/registry/table/table-values.ts';
 import { ActiveLearner } from '../../../workflows/runs/labelling/follower.ts';
 import { checkpointsAround } from '../../../workflows/runs/labelling/learning-curve.ts';
 import type { TextReader } from '../../../workflows/runs/labelling/text-reader.ts';
+import { logOnVersion } from '../../../data/registry/dataset-log.ts';
+import { LabelQueue } from './label-queue.ts';
 
 export type SessionOptions = {
   readonly data: HospitalData;
@@ -43,7 +45,7 @@ const maxListedMatches = 8;
 /** How long the first row waits for the model's ranking. After that, it waits only for the ranking by the description's keywords. */
 export const maxWaitForRankingMs = 3000;
 
-export class LabellingSession {
+export class LabellingSession extends LabelQueue<LabelAnswer, GivenLabel> {
   readonly follower: ActiveLearner<PooledRow>;
   readonly #options: SessionOptions;
   readonly #opened: Opened;
@@ -52,13 +54,12 @@ export class LabellingSession {
   readonly #labels = new Map<number, GivenLabel>();
   /** The rows whose text or passage has been shown, which the audit log counts. */
   readonly #seen = new Set<number>();
-  /** The rows that were answered in this session, with the latest last. Undoing reaches no others, which may be a colleague's. */
-  readonly #answered: number[] = [];
   #shown: { readonly one: PooledRow; readonly isProposed: boolean } | null = null;
   #description: string | null = null;
 
   private constructor(options: SessionOptions, opened: Opened) {
     const { card, pool, rows } = opened;
+    super(card);
     [this.#options, this.#opened] = [options, opened];
     this.#store = new GivenLabels(options.data.vault, card);
     this.follower = new ActiveLearner({
@@ -134,7 +135,7 @@ export class LabellingSession {
       toLabel,
       progress: this.#progress(),
       by: all.at(-1)?.by ?? importerOf(this.#opened.card),
-      canUndo: this.#answered.length > 0,
+      canUndo: this.canUndo,
       description: this.#description,
       matches,
       shown: one && {
@@ -162,48 +163,31 @@ export class LabellingSession {
     if (this.follower.ranking.bestMatches().includes(row)) this.#shown = { one: this.#rowOf(row), isProposed: true };
   }
 
-  /**
-   * Stores the labels for the row that the user saw, which an earlier process may have shown. Nothing is stored if the row's person has
-   * been withdrawn in the meantime.
-   * @throws Failure option-invalid, disk-full.
-   */
-  answer({ row, state, labels: ticked, by }: LabelAnswer): void {
-    const { card } = this.#opened;
-    const labels = state === 'skipped' ? [] : [...new Set(ticked)].toSorted((a, b) => a - b);
-    const isOne = state !== 'given' || hasLabelSets(card.task) || labels.length === 1;
-    if (!isOne || labels.some((label) => label >= card.toLabel.labels.length))
-      throw failureFor('option-invalid', 'labelsInvalid', { title: card.title });
+  /** Nothing is stored if the row's person has been withdrawn in the meantime. */
+  protected store({ row, state, labels, by }: LabelAnswer): boolean {
     const pooled = this.#rows.get(row);
-    if (pooled === undefined) return;
+    if (pooled === undefined) return false;
     const known = this.#shown?.one.row === row ? this.#shown : this.#labels.get(row);
-    this.#put({
-      row,
-      state,
-      labels,
-      by,
-      isProposed: known?.isProposed ?? (card.toLabel.proposes && pooled.part === 'train'),
-    });
+    const isProposed = known?.isProposed ?? (this.#opened.card.toLabel.proposes && pooled.part === 'train');
+    this.#put({ row, state, labels, by, isProposed });
     this.#shown = null;
-    if (state === 'open') return;
-    this.#answered.push(row);
-    this.#follow();
+    if (state !== 'open') this.#follow();
+    return true;
   }
 
-  /**
-   * Reopens the row that this session answered last, and keeps its value in the row's history. In a multi-label task its labels stay
-   * ticked, so that the user can correct them.
-   */
-  undo(): void {
-    const last = this.#labels.get(this.#answered.at(-1) ?? -1);
-    if (last === undefined) return;
+  protected stored(row: number): GivenLabel | undefined {
+    return this.#labels.get(row);
+  }
+
+  /** The row's history keeps the value that is taken back. */
+  protected reopen(last: GivenLabel, ticked: number[]): void {
     const [{ data, nowMs }, { card }] = [this.#options, this.#opened];
     const values = [labelsValue(last.labels.map((label) => card.toLabel.labels[label] ?? ''))];
     data.vault.database.transaction(() => {
       if (last.state === 'given')
         keepEarlierValue(data.vault, card, this.#rowOf(last.row), { values, by: last.by, untilMs: nowMs() });
-      this.#put({ ...last, state: 'open', labels: hasLabelSets(card.task) ? last.labels : [] });
+      this.#put({ ...last, state: 'open', labels: ticked });
     });
-    this.#answered.pop();
     this.#shown = null;
     this.#follow();
   }
@@ -264,13 +248,9 @@ export class LabellingSession {
   }
 
   async #log(action: AuditEvent['action'], counts: Readonly<Record<string, number>>): Promise<void> {
-    const { dataset, version } = this.#opened.card;
-    await this.#options.data.log.append({
-      action,
-      role: 'steward',
-      outcome: 'done',
-      object: { kind: 'dataset', id: dataset },
-      counts: { ...counts, version, labelled: this.#given().length },
+    await logOnVersion(this.#options.data.log, this.#opened.card, action, {
+      ...counts,
+      labelled: this.#given().length,
     });
   }
 }

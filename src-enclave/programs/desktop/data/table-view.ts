@@ -24,6 +24,7 @@ import { addedFileNames } from '../../../data/registry/table/row-names.ts';
 import { reasonsFor } from '../../../data/registry/table/row-reasons.ts';
 import { isExact } from '../../../data/registry/table/table-values.ts';
 import { draftOf, putDraft } from '../../../data/registry/table/value-drafts.ts';
+import { logOnVersion } from '../../../data/registry/dataset-log.ts';
 
 const excerptLength = 200;
 
@@ -156,15 +157,7 @@ export class TableView {
   }
 
   async #log(action: AuditEvent['action'], counts: Readonly<Record<string, number>> = {}): Promise<void> {
-    const { dataset, version } = this.table.card;
-    const object = { kind: 'dataset', id: dataset };
-    await this.table.data.log.append({
-      action,
-      role: 'steward',
-      outcome: 'done',
-      object,
-      counts: { ...counts, version },
-    });
+    await logOnVersion(this.table.data.log, this.table.card, action, counts);
     this.table.expectCurrent();
   }
 }

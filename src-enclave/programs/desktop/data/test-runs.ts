@@ -43,6 +43,7 @@ import { testRunSource } from '../runs/run-files.ts';
 import type { RunManager } from '../runs/run-manager.ts';
 import { defaultModel } from '../../../common/options/built-in-models.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
+import { logOnVersion } from '../../../data/registry/dataset-log.ts';
 
 type TestRunsOptions = {
   readonly dataRoot: string;
@@ -145,13 +146,7 @@ export function testRunHandlers(options: TestRunsOptions): Handlers<EnclaveContr
     onLabels: async ({ tuning, meanings, ...asked }) => {
       const { name: dataset, card } = await options.openDataset({ ...asked, study: testRunStudy, kind: 'train' });
       if (isGenerative(card.task) || tuning) await expectGenerative(storeRoot, tuning?.model);
-      await log.append({
-        action: 'trial.allowed',
-        role: 'steward',
-        outcome: 'done',
-        object: { kind: 'dataset', id: card.dataset },
-        counts: { version: card.version },
-      });
+      await logOnVersion(log, card, 'trial.allowed');
       const choice = trainingChoiceSchema.parse({
         kind: 'train',
         dataset,

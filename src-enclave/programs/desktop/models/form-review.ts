@@ -28,6 +28,7 @@ import { placesOfValue } from '../../../ml/training/fields/extractor.ts';
 import { Letter } from '../../../ml/training/fields/letter.ts';
 import { learn, measure, type Fill, type KnownForm, type Score } from './form-suggestions.ts';
 import { filledForm } from './try-it.ts';
+import { logOnVersion } from '../../../data/registry/dataset-log.ts';
 
 /** Fills a form from each text. A text that the model cannot read gets null. */
 export type Extractor = {
@@ -207,13 +208,7 @@ export class FormReview {
     const [values = []] = isTestRow
       ? [card.form.fields.map((field) => ({ ...blank(field), score: null }))]
       : await suggest([stored]);
-    await data.log.append({
-      action: 'rows.shown',
-      role: 'steward',
-      outcome: 'done',
-      object: { kind: 'dataset', id: card.dataset },
-      counts: { rows: 1, version: card.version },
-    });
+    await logOnVersion(data.log, card, 'rows.shown', { rows: 1 });
     expectCurrent();
     const outcome = new GivenLabels(data.vault, card).outcomes().get(stored.row) ?? stored.outcome;
     const drafted = new FormDrafts(data.vault, card).all().get(stored.row);

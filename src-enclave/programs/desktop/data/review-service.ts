@@ -1,5 +1,5 @@
-// Handles the app's calls for a dataset's table and for reviewing its labels, one at a time. Every call checks the dataset's permission and
-// withdrawals, and reads the rows again if they have changed or the process has restarted.
+// Handles the app's calls for labelling a dataset, for its table and for reviewing its labels. Every call checks the dataset's permission
+// and withdrawals, and reads the rows again if they have changed or the process has restarted, so that work resumes with the next key press.
 
 import { constants, copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -14,30 +14,23 @@ import { exportTable } from '../../../workflows/runs/table/export-table.ts';
 import type { DataVault } from './data-vault.ts';
 import { TableView } from './table-view.ts';
 import { LabelReview, type ReviewOptions } from './label-review.ts';
-import { earlierValues, restoreValues } from '../../../data/registry/versions/restore-values.ts';
-import { namesListPath } from '../../../common/schemas/datasets/consent-reading.ts';
-import { type AdditionPlan, planAddition } from '../../../data/registry/additions/plan-addition.ts';
 import type { Detectors } from '../../../workflows/runs/word-detectors.ts';
 import { askQuestion } from '../../../data/registry/questions/ask-question.ts';
-import { valueColumnsOf } from '../../../data/registry/questions/column-values.ts';
 import {
   finishRedactions,
   planRedaction,
   redactEverywhere,
   wordsAt,
 } from '../../../data/registry/questions/redact-everywhere.ts';
-import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import { listFiles } from '../../../data/registry/additions/dataset-files.ts';
-import { planFileRemoval, removeFile } from '../../../data/registry/additions/remove-file.ts';
-import { eraseLetters } from '../../../data/registry/erasure/erase-letters.ts';
-import { planErasure } from '../../../data/registry/erasure/plan-erasure.ts';
-import { commitAddition } from '../../../data/registry/additions/store-addition.ts';
+import { createDatasetChanges } from './dataset-changes.ts';
+import { LabellingSession } from './labelling-session.ts';
+import { keepValues } from '../../../data/registry/table/keep-values.ts';
+import type { LabellingProgress } from '../../../common/schemas/datasets/labelling.ts';
 
-type LabelServiceOptions = ReviewOptions & {
+type ReviewServiceOptions = ReviewOptions & {
   readonly vault: DataVault;
   readonly detectors?: Pick<Detectors, 'open'>;
-  /** Ends the labelling session, whose copy of the labels a correction would outdate. */
-  readonly endLabelling: () => Promise<void>;
+  readonly onProgress: (progress: LabellingProgress & { readonly dataset: string }) => void;
   readonly onChanged: () => void;
 };
 
@@ -60,34 +53,63 @@ async function saveTable(table: DatasetTable, { folder, ...request }: LabelExpor
   }
 }
 
-export function createLabelService({ vault, endLabelling, onChanged, detectors, ...options }: LabelServiceOptions) {
-  const inTurn = createSerialQueue();
+export function createReviewService({ vault, onProgress, onChanged, detectors, ...options }: ReviewServiceOptions) {
+  // Labelling has its own queue, so that a key press does not wait for a long call on the table.
+  const [inTurn, inLabellingTurn] = [createSerialQueue(), createSerialQueue()];
+  let session: LabellingSession | null = null;
   let review: LabelReview | null = null;
   let view: TableView | null = null;
-  let addition: AdditionPlan | null = null;
+  const endSession = async (): Promise<void> => {
+    const ending = session;
+    session = null;
+    await ending?.end();
+  };
   const endReview = async (): Promise<void> => {
     const ending = review;
     review = null;
-    addition = null;
+    changes.forgetAddition();
     await ending?.end();
   };
-  const end = async (): Promise<void> => {
+  const endLabelling = async (): Promise<void> => await inLabellingTurn(endSession);
+  const endReviewing = async (): Promise<void> => {
     view = null;
     await endReview();
   };
-  const viewOf = async (dataset: string, version: number | null = null): Promise<TableView> => {
+  const changes = createDatasetChanges({ ...options, vault, detectors, inTurn, endLabelling, endReviewing, onChanged });
+  /** Opens the vault and runs `work`. If that fails, as it does when the permission has ended, `end` drops the texts from memory. */
+  const orEnd = async <Result>(end: () => Promise<void>, work: () => Result | Promise<Result>): Promise<Result> => {
     await vault.state();
     try {
-      if (view?.table.card.dataset !== dataset || view.table.version !== version || !view.table.isCurrent()) {
-        if (await finishRedactions(vault.expectOpen(), dataset, options.nowMs())) onChanged();
-        view = new TableView(new DatasetTable(vault.expectOpen(), dataset, options.nowMs, version));
-      }
-      return view;
+      return await work();
     } catch (error) {
       await end();
       throw error;
     }
   };
+  const sessionFor = async (dataset: string, row?: number): Promise<LabellingSession> => {
+    const kept = await orEnd(endSession, () => (session?.isFor(dataset, row) === true ? session : null));
+    if (kept !== null) return kept;
+    await endSession();
+    const report = (progress: LabellingProgress): void => onProgress({ ...progress, dataset });
+    session = await LabellingSession.open(dataset, { ...options, data: vault.expectOpen(), onProgress: report }, row);
+    return session;
+  };
+  const sessionAfter = async (
+    { dataset, row }: { readonly dataset: string; readonly row?: number },
+    act: (current: LabellingSession) => void | Promise<void>,
+  ) =>
+    await inLabellingTurn(async () => {
+      await act(await sessionFor(dataset, row));
+      return (await sessionFor(dataset)).view();
+    });
+  const viewOf = async (dataset: string, version: number | null = null): Promise<TableView> =>
+    await orEnd(endReviewing, async () => {
+      if (view?.table.card.dataset !== dataset || view.table.version !== version || !view.table.isCurrent()) {
+        if (await finishRedactions(vault.expectOpen(), dataset, options.nowMs())) onChanged();
+        view = new TableView(new DatasetTable(vault.expectOpen(), dataset, options.nowMs, version));
+      }
+      return view;
+    });
   const viewing = async <Result>(
     { dataset, version }: Pick<LabelExport, 'dataset' | 'version'>,
     act: (current: TableView) => Result | Promise<Result>,
@@ -100,14 +122,10 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
       return await act(current);
     });
   const reviewOf = async (dataset: string): Promise<LabelReview> => {
-    await vault.state();
-    try {
-      if (review?.list.isCurrent(dataset, options.nowMs()) === true) return review;
-    } catch (error) {
-      // The permission has ended, so the texts are dropped from memory.
-      await end();
-      throw error;
-    }
+    const kept = await orEnd(endReviewing, () =>
+      review?.list.isCurrent(dataset, options.nowMs()) === true ? review : null,
+    );
+    if (kept !== null) return kept;
     await endReview();
     const data = vault.expectOpen();
     review = new LabelReview(data, await LabelList.open(data, dataset, options.nowMs()), options);
@@ -119,9 +137,27 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
   const sampleAfter = async (dataset: string, act: (current: LabelReview) => void) =>
     await reviewing(dataset, async (current) => {
       act(current);
-      return await current.showSample();
+      return await current.view();
     });
-  const handlers: Handlers<EnclaveContract>['labels'] = {
+  const labelling: Handlers<EnclaveContract>['labelling'] = {
+    show: (asked) => sessionAfter(asked, (current) => current.refresh()),
+    answer: (asked) => sessionAfter(asked, (current) => current.answer(asked)),
+    undo: (asked) => sessionAfter(asked, (current) => current.undo()),
+    describe: (asked) => sessionAfter(asked, (current) => current.describe(asked.description)),
+    choose: ({ dataset, row }) => sessionAfter({ dataset }, (current) => current.choose(row)),
+    keep: ({ dataset }) =>
+      inLabellingTurn(async () => {
+        const { version } = await keepValues(vault.expectOpen(), dataset, options.nowMs());
+        onChanged();
+        return { version };
+      }),
+    close: async () => {
+      await endLabelling();
+      onChanged();
+    },
+  };
+  const labels: Handlers<EnclaveContract>['labels'] = {
+    ...changes.handlers,
     summary: (asked) => viewing(asked, ({ table }) => table.summary()),
     page: (asked) => viewing(asked, (current) => current.page(asked.filter, asked.page)),
     queue: (asked) => viewing(asked, (current) => current.queue(asked.filter)),
@@ -139,56 +175,10 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
         const words = wordsAt(await table.get(asked.row), asked);
         await redactEverywhere(table.data, asked.dataset, words, options.nowMs()).finally(onChanged);
       }),
-    valueColumns: async ({ dataset, path }) => await valueColumnsOf(vault.expectOpen(), dataset, path, options.nowMs()),
     ask: ({ dataset, question, path }) =>
       viewing({ dataset }, ({ table }) =>
         askQuestion(table, question, { path, openDetector: detectors?.open }, options.nowMs()).finally(onChanged),
       ),
-    planAddition: ({ dataset, path, tablePath, ...choices }) =>
-      inTurn(async () => {
-        addition = null;
-        if (namesListPath(choices.consent)) throw failureFor('option-invalid', 'consentListPath');
-        addition = await planAddition(vault.expectOpen(), dataset, path, options.nowMs(), {
-          ...choices,
-          join: { fileTable: tablePath },
-          openDetector: detectors?.open,
-        });
-        return addition.summary;
-      }),
-    add: ({ dataset, replacesTexts }) =>
-      inTurn(async () => {
-        if (addition?.card.dataset !== dataset) throw failureFor('import-missing', 'importMissing');
-        await endLabelling();
-        const { signed } = await commitAddition(vault.expectOpen(), addition, options.nowMs(), replacesTexts);
-        addition = null;
-        onChanged();
-        return signed?.certificate.id ?? null;
-      }),
-    files: ({ dataset }) => listFiles(vault.expectOpen(), dataset),
-    planFileRemoval: ({ dataset, file }) =>
-      inTurn(async () => (await planFileRemoval(vault.expectOpen(), dataset, file, options.nowMs())).summary),
-    removeFile: ({ dataset, file, dropsRefusals }) =>
-      inTurn(async () => {
-        await endLabelling();
-        const data = vault.expectOpen();
-        const signed = await removeFile(
-          data,
-          await planFileRemoval(data, dataset, file, options.nowMs(), dropsRefusals),
-          options.nowMs(),
-        );
-        onChanged();
-        return signed?.certificate.id ?? null;
-      }),
-    planErasure: (asked) => inTurn(async () => (await planErasure(vault.expectOpen(), asked, options.nowMs())).summary),
-    erase: (asked) =>
-      inTurn(async () => {
-        // The texts are dropped from memory too.
-        await endLabelling();
-        await end();
-        const data = vault.expectOpen();
-        const plan = await planErasure(data, asked, options.nowMs());
-        return (await eraseLetters(data, plan, options.nowMs()).finally(onChanged))?.certificate.id ?? null;
-      }),
     decide: ({ dataset, ...decision }) =>
       inTurn(async () => {
         await endLabelling();
@@ -200,26 +190,21 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
     mistakes: ({ dataset, batch }) => reviewing(dataset, (current) => current.mistakes(batch)),
     agreement: ({ dataset }) => reviewing(dataset, (current) => current.agreement()),
     drawSample: ({ dataset, by, rows }) => reviewing(dataset, (current) => current.drawSample(by, rows)),
-    showSample: ({ dataset }) => reviewing(dataset, (current) => current.showSample()),
-    answerSample: ({ dataset, ...answer }) => sampleAfter(dataset, (current) => current.answerSample(answer)),
-    undoSample: ({ dataset }) => sampleAfter(dataset, (current) => current.undoSample()),
+    showSample: ({ dataset }) => reviewing(dataset, (current) => current.view()),
+    answerSample: ({ dataset, ...answer }) => sampleAfter(dataset, (current) => current.answer(answer)),
+    undoSample: ({ dataset }) => sampleAfter(dataset, (current) => current.undo()),
     finishSample: ({ dataset }) => reviewing(dataset, (current) => current.finishSample()),
     ofVersion: ({ dataset, version }) => {
       const table = new DatasetTable(vault.expectOpen(), dataset, options.nowMs, version);
       return { card: table.card, summary: table.summary() };
     },
-    earlier: ({ dataset }) => inTurn(async () => await earlierValues(vault.expectOpen(), dataset, options.nowMs())),
-    restore: ({ dataset }) =>
-      inTurn(async () => {
-        await endLabelling();
-        return await restoreValues(vault.expectOpen(), dataset, options.nowMs()).finally(onChanged);
-      }),
     export: (request) => viewing(request, ({ table }) => saveTable(table, request)),
     close: async () => {
-      await inTurn(end);
+      await inTurn(endReviewing);
       // Listing the datasets hashes all their labels, so corrections are announced once here rather than one by one.
       onChanged();
     },
   };
-  return { handlers, end: async () => await inTurn(end) };
+  const end = async (): Promise<void> => void (await Promise.all([endLabelling(), inTurn(endReviewing)]));
+  return { handlers: { labelling, labels }, end };
 }
