@@ -44,7 +44,7 @@ export function inForm(dataset: TaskDataset, form: Form | undefined = dataset.fo
     );
     return (example: Example): FieldValue => {
       const written = cellIn(example);
-      // Earlier releases kept HTML entities and embedded fields in the labels of a dictionary.
+      // A stored label may still have the HTML entities and embedded fields of its dictionary.
       const option = [written, plainLabel(written)].find((one) => known.has(one));
       if (option !== undefined) return option;
       // A value from a long list of options is a quotation, which the import may have replaced by a placeholder.

@@ -118,7 +118,7 @@ export async function readForm(
     heads,
     others: table === null ? [] : selectedColumns(table.options),
     needsColumns: filled !== null,
-    // Earlier releases imported no checkboxes, so a script that creates a study must not begin to ask hospitals for them.
+    // A script that creates a study from a dictionary asks hospitals for checkboxes only if it names them.
     omitsCheckboxes: table === null && typeof schema === 'string',
     isUntrained,
   });

@@ -4,9 +4,9 @@
 
 /** The version recorded in every report. Increase it whenever a change to a detector or a gazetteer changes what is found. */
 export const identifierCheckVersion = '3.4.0';
-/** The version of release 0.5.0, which redacted words such as "Male" before an age. */
+/** The version that redacted words such as "Male" before an age. */
 export const versionRedactingDescriptions = '3.3.0';
-/** The version of release 0.4.0. It did not search a text for the values of its row's identifier columns, and redacted words of speech. */
+/** The version that did not search a text for the values of its row's identifier columns, and redacted words of speech. */
 export const versionWithoutOwnIdentifiers = '3.1.0';
 
 export const identifierClasses = [

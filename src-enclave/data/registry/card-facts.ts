@@ -10,8 +10,3 @@ export function needsSecondSignatureOf({ identifiers }: Pick<DatasetCard, 'ident
 export function rowsOf({ rows }: Pick<DatasetCard, 'rows'>): number {
   return rows.train + rows.validation + rows.test;
 }
-
-/** Returns true if the first version of the file readers imported the dataset. Those readers silently altered some keys and texts. */
-export function wasMisread({ source }: Pick<DatasetCard, 'source'>): boolean {
-  return source.readers === undefined;
-}

@@ -1,8 +1,6 @@
 // Finds the models that have left this computer and whose training rows differ from a run's in only a few people. Whoever has the word lists
 // of two such models can subtract them and read those people's words (a differencing attack). It reads row marks, never any text.
 
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import { auditName } from '../../common/schemas/datasets/audit-event.ts';
@@ -10,6 +8,7 @@ import { isSmallCount, minShownCount } from '../../common/schemas/study/count-te
 import type { HospitalData } from './hospital-data.ts';
 import { lostRuns } from './history/lost-runs.ts';
 import { skippedRows } from './consent/run-rows.ts';
+import { mayHaveWordFile } from '../../migrations/audit-log.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets'> & { readonly log: AuditLog };
 
@@ -36,7 +35,7 @@ type Training = {
   readonly hospitals?: string | undefined;
 };
 
-/** Returns an entry for each export of a run's model and each start of a study. Entries of earlier releases name only the run. */
+/** Returns an entry for each export of a run's model and each start of a study. An entry may name only the run. */
 export async function loggedReleases(log: AuditLog) {
   return await log.use(async (chain) => {
     const releases: { run: string; listsWords: number | undefined; hospitals: string | undefined }[] = [];
@@ -81,12 +80,6 @@ function trainingsIn(registry: Registry) {
       ),
   );
   return [...known, ...lost];
-}
-
-/** Earlier releases did not log whether a model listed words, so its folder is consulted. If that is gone, it may have. */
-function mayHaveWordFile(folder: string | null): boolean {
-  const adapters = folder === null ? [] : ['adapter', 'SIMULATED-adapter'].map((name) => join(folder, name));
-  return adapters.every((path) => !existsSync(path) || existsSync(join(path, 'word_head.safetensors')));
 }
 
 /** @throws Failure dataset-damaged, dataset-missing. */

@@ -1,16 +1,12 @@
 // Finds the runs and studies that started from the adapter of a given run (`--from`), directly or through other adapters. Their models
 // hold what that run has learned, whichever data they were trained on themselves.
 
-import { join } from 'node:path';
-import { z } from 'zod';
-import { jsonOrNull } from '../../common/base/json.ts';
-import { readTextIfThere } from '../../common/base/read-if-exists.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import type { DatasetUse } from '../../common/schemas/datasets/dataset.ts';
 import type { Certificate } from '../../common/schemas/datasets/records.ts';
-import { parentHashOf } from '../../common/schemas/results/provenance.ts';
 import type { DatasetRegistry } from './datasets.ts';
+import { plannedParentHash } from '../../migrations/audit-log.ts';
 
 type Affected = Certificate['notUndone'][number];
 type Chain = Pick<AuditChain, 'history'>;
@@ -27,18 +23,6 @@ async function loggedDescents(chain: Chain): Promise<readonly Descent[]> {
     if (object && ancestor) descents.push({ id: object.id, isStudy: object.kind === 'study', ancestor, rounds });
   }
   return descents;
-}
-
-const plannedParentSchema = z.object({ adapter: z.object({ from: z.string() }) });
-
-/**
- * Returns the hash prefix of the adapter that a run started from, as given in its plan.json, or null. Earlier releases did not write this
- * to the audit log, so it is the only link for their runs.
- */
-async function plannedParentHash(folder: string | null): Promise<string | null> {
-  // The app's confined process cannot read the folder of a run that the command line made elsewhere.
-  const plan = folder === null ? null : await readTextIfThere(join(folder, 'plan.json')).catch(() => null);
-  return parentHashOf(plannedParentSchema.safeParse(jsonOrNull(plan ?? '')).data?.adapter.from);
 }
 
 export const affectedUse = ({ run, study, firstRound, lastRound, models }: DatasetUse): Affected => ({

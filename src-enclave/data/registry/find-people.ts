@@ -5,19 +5,16 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { KeysFound } from '../../common/schemas/datasets/data-view.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import { idsWithin } from '../readers/consent/id-list.ts';
-import { wasMisread } from './card-facts.ts';
 import type { KnownPatients } from './consent/known-patients.ts';
 import type { Links } from './consent/register-content.ts';
 import {
   SpellingHashes,
   equivalentSpellings,
   listedSpellings,
-  misreadSpellings,
   paddedSpellings,
   roundedSpellings,
-  spreadsheetSpellings,
-  usualSpellings,
 } from './key-spellings.ts';
+import { misreadSpellings, spreadsheetSpellings, usualSpellings } from '../../migrations/patient-hashes.ts';
 
 const digits = '0123456789';
 const letters = 'abcdefghijklmnopqrstuvwxyz';
@@ -154,8 +151,7 @@ export class PeopleSearch {
     const same = [...new Set(usual)].filter(isThere);
     const isFound = isListed || same.length > 0;
     // One cell may have held the key as text and another as a number. But "A-12" must not match 12 if "A-12" itself is in the data.
-    const misread =
-      wasMisread(card) && (!isFound || /^-?\d+$/.test(written)) ? misreadSpellings(written, card.source) : [];
+    const misread = !isFound || /^-?\d+$/.test(written) ? misreadSpellings(written, card.source) : [];
     return [...[...misread, ...(isFound ? [] : paddedSpellings(normalised, widths))].filter(isThere), ...same];
   }
 }

@@ -17,9 +17,11 @@ import { importAnswersSchema } from '../../common/schemas/datasets/import-steps.
 import { importIdSchema } from '../../common/schemas/datasets/import-view.ts';
 import { runIdSchema } from '../../common/schemas/results/run-record.ts';
 import { readSealedFile, writeSealedFile } from '../../security/storage/sealed-file.ts';
+import type { Staged } from '../import/staging.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import { exportRevisionsSchema } from './additions/export-revisions.ts';
 import { type PendingConsent, pendingConsentSchema } from './consent-sources/pending-schema.ts';
+import { pendingOfEarlierDraft } from '../../migrations/import-draft.ts';
 
 const draftSchema = z.strictObject({
   schema: z.literal(1),
@@ -60,6 +62,12 @@ export class ImportDrafts {
 
   stagingPath(id: string): string {
     return join(this.#folder, importIdSchema.parse(id), 'staged');
+  }
+
+  /** @throws Failure option-invalid if the source has not been read. */
+  staged(draft: Draft): Staged {
+    if (draft.stagedBy === null) throw failureFor('option-invalid', 'notReadYet');
+    return { path: this.stagingPath(draft.id), key: this.#key };
   }
 
   sourcePath(id: string, path: string): string {
@@ -133,10 +141,11 @@ export class ImportDrafts {
     await writeSealedFile(this.#consentPath(id), this.#key, Buffer.from(JSON.stringify(pending), 'utf8'));
   }
 
-  /** Returns null if an earlier release staged the rows. */
-  async readConsent(id: string): Promise<PendingConsent | null> {
-    const bytes = await readSealedFile(this.#consentPath(id), this.#key);
-    return bytes === null ? null : pendingConsentSchema.parse(parseJsonBytes(bytes));
+  /** Returns the decisions that were read with the staged rows, or null if the source must be read again. */
+  async readConsent(draft: Draft): Promise<PendingConsent | null> {
+    const bytes = await readSealedFile(this.#consentPath(draft.id), this.#key);
+    if (bytes === null) return await pendingOfEarlierDraft(draft, this.staged(draft));
+    return pendingConsentSchema.parse(parseJsonBytes(bytes));
   }
 
   #consentPath(id: string): string {

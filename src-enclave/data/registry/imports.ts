@@ -13,7 +13,7 @@ import { firstRows, sampleRows } from '../import/sample-rows.ts';
 import { FindingDecisions } from '../import/finding-decisions.ts';
 import { MissedIdentifiers } from '../import/missed-identifiers.ts';
 import { sampleTexts } from '../import/text-sample.ts';
-import { readStaging, type Staged } from '../import/staging.ts';
+import { readStaging } from '../import/staging.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { expectSupport, specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { noFacts, type ImportFacts } from '../../common/schemas/datasets/import-facts.ts';
@@ -52,7 +52,7 @@ import { erasedLetterTest } from './erasure/erased-letters.ts';
 import { nullIfUnreadable } from './row-marks.ts';
 import { hasOutdatedRevisions, revisedReading } from './additions/import-revisions.ts';
 import { isStricterBasis, previewConsent, readWithConsent } from './consent-sources/import-consent.ts';
-import { isOutdated, pendingOfEarlierDraft, requestOf } from './consent-sources/pending-consent.ts';
+import { isOutdated, requestOf } from './consent-sources/pending-consent.ts';
 import { awaitsSteward } from '../../common/schemas/datasets/consent-reading.ts';
 
 /** The part of the reading time that finding the decisions usually takes. */
@@ -189,7 +189,7 @@ export class Imports {
   }
 
   async #singly(draft: Draft, signal?: AbortSignal): Promise<ImportFacts['singly']> {
-    return await (await this.#decisions(draft)).singlyByClass(this.#staged(draft), signal);
+    return await (await this.#decisions(draft)).singlyByClass(this.#drafts.staged(draft), signal);
   }
 
   #recordDates(permission: ImportAnswer<'permission'> | undefined) {
@@ -287,10 +287,10 @@ export class Imports {
     const total = draft.facts.reading?.rows ?? 0;
     const store = { vault: this.#options.vault, datasets: this.#registry };
     const state = this.#stateOf(draft);
-    const unstored = (await this.#drafts.readConsent(draft.id))?.patients.filter(({ isUnstored }) => isUnstored) ?? [];
+    const unstored = (await this.#drafts.readConsent(draft))?.patients.filter(({ isUnstored }) => isUnstored) ?? [];
     const later = await laterLetters(store, draft, unstored, startedAtMs).catch(nullIfUnreadable);
     const plan = await planContent({
-      staged: this.#staged(draft),
+      staged: this.#drafts.staged(draft),
       rows: total,
       decisions: await this.#decisions(draft),
       task: draft.answers.task?.task ?? 'classification',
@@ -316,10 +316,9 @@ export class Imports {
     return `${dataset} ${this.#registry.nextVersion(dataset)} ${this.#registry.revision(dataset)}`;
   }
 
-  /** Returns the decisions that were read with the staged rows, or null if the source must be read again. */
   async #pendingConsent(draft: Draft) {
-    const staged = this.#staged(draft);
-    const pending = (await this.#drafts.readConsent(draft.id)) ?? (await pendingOfEarlierDraft(draft, staged));
+    const staged = this.#drafts.staged(draft);
+    const pending = await this.#drafts.readConsent(draft);
     return pending && { pending, request: requestOf(this.#options.registry, draft, pending, staged) };
   }
 
@@ -336,13 +335,8 @@ export class Imports {
       await this.#drafts.write(unread(draft));
   }
 
-  #staged(draft: Draft): Staged {
-    if (draft.stagedBy === null) throw failureFor('option-invalid', 'notReadYet');
-    return { path: this.#drafts.stagingPath(draft.id), key: this.#drafts.key };
-  }
-
   #rows(draft: Draft) {
-    const { path, key } = this.#staged(draft);
+    const { path, key } = this.#drafts.staged(draft);
     return readStaging(path, key);
   }
 
@@ -368,7 +362,7 @@ export class Imports {
   /** Returns unredacted findings for a steward who decides on them individually. */
   async findings(id: string, request: FindingsRequest, signal?: AbortSignal): Promise<FindingsPage> {
     const draft = await this.#drafts.read(id);
-    const page = await (await this.#decisions(draft)).page(this.#staged(draft), request, signal);
+    const page = await (await this.#decisions(draft)).page(this.#drafts.staged(draft), request, signal);
     await this.#options.audit({ kind: 'rows-shown', id, rows: page.findings.length });
     return page;
   }
@@ -383,7 +377,7 @@ export class Imports {
     const task = draft.answers.task?.task ?? 'classification';
     expectSupport(task, 'fine-tuning');
     const rows = { task, rows: reading?.rows ?? 0, signal };
-    const sample = await trainingSample(this.#staged(draft), await this.#decisions(draft), rows);
+    const sample = await trainingSample(this.#drafts.staged(draft), await this.#decisions(draft), rows);
     // A cancelled probe ends only after its current step, for which the user need not wait.
     const cancelled = new Promise<null>((resolve) =>
       signal?.addEventListener('abort', () => resolve(null), { once: true }),
@@ -476,7 +470,7 @@ export class Imports {
     // A file may have been added since the steward saw the split.
     expectComplete(draft);
     const consent = expectDefined(await this.#pendingConsent(draft), 'pending consent');
-    const rows = { staged: this.#staged(draft), decisions: await this.#decisions(draft), arrangement };
+    const rows = { staged: this.#drafts.staged(draft), decisions: await this.#decisions(draft), arrangement };
     const card = await registerImport(this.#options, this.#drafts, { draft, ...rows, ...consent }, controls);
     await this.#drafts.remove(id);
     this.#planned = null;

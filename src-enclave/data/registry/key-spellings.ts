@@ -3,9 +3,8 @@
 
 import { createSecretKey, type KeyObject } from 'node:crypto';
 import type { Vault } from '../../security/storage/vault.ts';
-import { dateText } from '../readers/tables/cell-format.ts';
-import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { isGroupedNumber, normalisedKey, personHash, shortHash } from '../../security/storage/person-key.ts';
+import { normalisedKey, personHash, shortHash } from '../../security/storage/person-key.ts';
+import { usualSpellings } from '../../migrations/patient-hashes.ts';
 
 const isNumber = (key: string): boolean => /^\d+$/.test(key);
 const withoutZeros = (digits: string): string => digits.replace(/^0+(?=\d)/, '');
@@ -40,28 +39,6 @@ export function listedSpellings(key: string): { readonly written: string; readon
   return { written, normalised: normalisedKey(written) };
 }
 
-/** Returns a number as spreadsheets write it. Up to release 0.5.0, these spellings were stored without their `normalisedKey`. */
-export function spreadsheetSpellings(normalised: string): readonly string[] {
-  if (!isNumber(normalised) || normalised.length > maxDigits) return [];
-  const grouped = [',', '.'].map((separator) => normalised.replaceAll(/\B(?=(?:\d{3})+$)/g, separator));
-  return [`="${normalised}"`, ...grouped.filter(isGroupedNumber)];
-}
-
-/** Returns the usual ways to write a key. Earlier releases stored no `normalisedKey`, so their hashes can be found only by trying these. */
-export function usualSpellings(key: string): readonly string[] {
-  const normal = normalisedKey(key);
-  const separated = [' ', '-', '_'].map((separator) =>
-    normal
-      .replace(/^(\p{L}+)(?=\d)/u, `$1${separator}`)
-      // An NHS number is written in groups of three, three and four digits.
-      .replace(/^(\d{3})(\d{3})(\d{4})$/, `$1${separator}$2${separator}$3`),
-  );
-  const forms = [key.trim().toLowerCase(), normal, ...separated, ...spreadsheetSpellings(normal)];
-  return [
-    ...new Set(forms.flatMap((form) => [form, form.toUpperCase(), form.charAt(0).toUpperCase() + form.slice(1)])),
-  ];
-}
-
 /**
  * Returns the key with more or fewer leading zeros, which spreadsheets add and remove. If a dataset has the exact key, these spellings
  * denote other people.
@@ -80,21 +57,6 @@ export function paddedSpellings(key: string, widths: readonly number[] | null = 
 /** Returns the number of digits of a key that has leading zeros. */
 export const paddedWidthOf = (key: string): number | undefined =>
   /^\p{L}*(0\d+)$/u.exec(normalisedKey(key))?.[1]?.length;
-
-/**
- * Returns what the first version of the file readers made of a key. In workbooks they read a number without its format, to 15 digits, and
- * as a date if its format was Text. In JSON and Parquet decimals they read it as the nearest float64.
- */
-export function misreadSpellings(key: string, { kind }: DatasetCard['source']): readonly string[] {
-  const writings: string[] = [];
-  const digits = withoutZeros(key.replaceAll(/\D/g, ''));
-  if ((kind === 'workbook' || kind === 'table-folder') && digits !== '' && digits.length <= maxDigits) {
-    writings.push(BigInt(Number(Number(digits).toPrecision(15))).toString());
-    if (key === digits) writings.push(dateText(digits, false), dateText(digits, true));
-  }
-  if (kind !== 'csv' && kind !== 'workbook' && /^-?\d{16,}$/.test(key)) writings.push(String(Number(key)));
-  return writings;
-}
 
 /**
  * Returns a long number as rounded by programs without 64-bit integers. The result may be another person's key, so it is only suggested.

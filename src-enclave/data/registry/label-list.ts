@@ -5,7 +5,6 @@ import { englishOr, failureFor, phrase } from '../../common/i18n/failure-message
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { LabelDecision, ListedLabel } from '../../common/schemas/datasets/label-review.ts';
 import { specOf, supports } from '../../common/schemas/tasks/index.ts';
-import { rowsOf } from './card-facts.ts';
 import { GivenLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { cardToLabel } from './labelled-versions.ts';
@@ -16,6 +15,7 @@ import { SecondLabels } from './second-labels.ts';
 import { labelNamesOf, storeLabels, validLabels } from './table/store-labels.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
 import { logOnVersion } from './dataset-log.ts';
+import { sourceRowOf } from './additions/dataset-files.ts';
 
 /** A label with its row's redacted text and the person's keyed hash, which `listed` removes. */
 export type LabelledRow = ListedLabel &
@@ -53,12 +53,10 @@ export class LabelList {
   readonly #store: GivenLabels;
   #state: string;
   readonly #rows = new Map<number, LabelledRow>();
-  #hasSourceRows: boolean;
 
   private constructor(data: HospitalData, card: DatasetCard) {
     [this.#data, this.card, this.names] = [data, card, labelNamesOf(card)];
     [this.#store, this.#state] = [new GivenLabels(data.vault, card), stateOf(data, card)];
-    this.#hasSourceRows = card.source.rows + card.source.rowErrors === rowsOf(card);
   }
 
   /** @throws Failure dataset-missing, dataset-damaged, option-invalid, not-permitted. */
@@ -77,14 +75,13 @@ export class LabelList {
     const fileNameOf = addedFileNames(this.#data, card);
     const { labelsIn } = specOf(card.task).target;
     for await (const stored of this.#data.datasets.rows(card)) {
-      const { row, part, first, second, person, outcome, sourceRow } = stored;
+      const { row, part, first, second, person, outcome } = stored;
       const label = given.get(row);
-      this.#hasSourceRows ||= sourceRow !== undefined;
       if (label === undefined && outcome === unfilled) continue;
       this.#rows.set(row, {
         row,
         id: ids.get(row),
-        sourceRow: sourceRow ?? row + 1,
+        sourceRow: sourceRowOf(card, stored),
         fileName: fileNameOf(stored),
         part,
         first,
@@ -98,8 +95,6 @@ export class LabelList {
         correctedFrom: correctedFrom.get(row) ?? null,
       });
     }
-    // If an import left rows out and recorded no row numbers, a row's position says nothing about its place in the file.
-    if (!this.#hasSourceRows) for (const one of this.#rows.values()) one.sourceRow = null;
   }
 
   /** True if this list is for `dataset` and is up to date. @throws Failure not-permitted if the permission has ended. */

@@ -20,6 +20,7 @@ import {
   type WantedPrivacy,
 } from '../../common/schemas/dp/dp-plan.ts';
 import type { Related } from './same-people.ts';
+import { budgetCount } from '../../migrations/audit-log.ts';
 
 /** The tolerance when comparing with a budget, because ε is shown to two decimal places. */
 const rounding = 0.005;
@@ -34,16 +35,11 @@ const spentSchema = z.object({
     planned: z.int().positive().optional(),
   }),
 });
-/** Release 0.1.0 stored a budget below the log's resolution as 0. It is read as the strictest budget that can be stored. */
-const budgetCount = z
-  .int()
-  .nonnegative()
-  .transform((count) => Math.max(count, 1));
 const budgetSchema = z.object({ counts: z.object({ epsilon: budgetCount, delta: budgetCount }) });
 
 /**
  * A number of DP-SGD steps with the same noise multiplier and sampling rate. `planned` is the total number of steps that were planned at
- * the time, which earlier releases did not record.
+ * the time, if the entry states it.
  */
 type Phase = NoisySteps & { readonly planned?: number | undefined };
 type Party = { readonly phases: Phase[]; readonly sharesPeople: boolean };

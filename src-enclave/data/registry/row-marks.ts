@@ -27,7 +27,7 @@ export type RowMark = {
   readonly person: number | null;
   readonly stored: number | null;
   readonly text: number;
-  /** True if the row has no value, so that training skips it. Marks of earlier releases never say so. */
+  /** True if the row has no value, so that training skips it. A file of marks may lack this flag, so false is not certain. */
   readonly isUnlabelled: boolean;
   /** True if the row's content was erased. Its hashes are still those of the letter. */
   readonly isErased: boolean;
@@ -103,7 +103,7 @@ export class RowMarks {
 
   /**
    * Returns the set in the split and the hashes of every stored row, including those of withdrawn people. Their file is written first if it
-   * is damaged or missing, as it is for a version that an earlier release imported.
+   * is damaged or missing.
    * @throws Failure dataset-damaged, dataset-missing, not-confined, disk-full.
    */
   async of(version: StoredContent): Promise<Iterable<RowMark>> {

@@ -76,7 +76,7 @@ export async function taskDatasetOf(
   const { target } = specOf(card.task);
   const numbers = new Map(card.labels.map((label, number) => [label, number]));
   const examples: Record<DatasetRow['part'], Example[]> = { train: [], validation: [], test: [] };
-  // Earlier releases imported without the check. A signed dataset always opens, so its findings are only warnings here.
+  // The rows may not have been checked at their import. A signed dataset always opens, so the findings are only warnings here.
   const check = new PlausibilityCheck(card.task, { known: card.labelled && card.labels });
   const store = exampleStore();
   let withoutLabel = 0;

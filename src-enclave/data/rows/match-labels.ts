@@ -39,7 +39,7 @@ export function matchLabels({ source, found, expected, labelOf, dropsOthers, row
     new Set(expected),
   ];
   const mapped = (label: string) => labelOf?.get(known.has(label) ? label : keys.of(label));
-  // Earlier releases learned a list with one entry, such as ['lung'], as a class of that name.
+  // A stored model may have learned a list with one entry, such as ['lung'], as a class of that name.
   const listed = new Map(expected.map((name) => [classInCell(name), name]));
   const expectedName = (label: string): string => (known.has(label) ? label : (listed.get(label) ?? label));
   const names = new Map(

@@ -1,5 +1,5 @@
 // Checks a copy of the vault by its own contents: the structure of its database, and the rows that the database names. This finds damage
-// that the original already had, and is the only check for the backups of releases up to 0.4.0, which have no manifest.
+// that the original already had, and is the only check for a backup without a manifest.
 
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';

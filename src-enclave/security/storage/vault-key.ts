@@ -20,7 +20,7 @@ import {
 } from './wrapped-key.ts';
 import { asFailure } from '../../common/base/failure.ts';
 
-/** The file has this schema once the key was replaced. Releases up to 0.5.0 refuse it, because they would compute other pseudonyms. */
+/** The file has this schema once the key was replaced. A program that knows no former keys refuses it, because it would compute other pseudonyms. */
 const withFormerKeys = 2;
 
 const vaultFileSchema = z
@@ -28,7 +28,7 @@ const vaultFileSchema = z
     schema: z.literal([1, withFormerKeys]),
     /** The same data key, wrapped with the code of a recovery sheet. Absent if no sheet was created for this key. */
     recovery: bySecretSchema.exactOptional(),
-    /** Set in a backup, so that one that has lost its manifest is not taken for that of an earlier release. */
+    /** Set in a backup, so that one that has lost its manifest is not taken for a backup that never had one. */
     hasManifest: z.literal(true).exactOptional(),
     protection: wrappedKeySchema,
     /** The former keys, newest first, encrypted in one piece under the data key so that none can go missing unnoticed. */

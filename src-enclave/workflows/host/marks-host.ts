@@ -1,5 +1,5 @@
 // Computes each row's split and shortened hashes of its person and text (registry/row-marks.ts) in a confined process, for a command that
-// may not read rows itself. This is needed once for each dataset version that an earlier release imported.
+// may not read rows itself. This is needed once for each dataset version whose file of marks is missing or damaged.
 
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';

@@ -59,7 +59,7 @@ export const additionSummarySchema = z.object({
   newLabels: z.array(z.string()).optional(),
   /** The stored letters that the file retracts, deletes or replaces. */
   retracted: count.optional(),
-  /** The retractions that cannot be applied, because an earlier release stored letters without their FHIR IDs. */
+  /** The retractions that cannot be applied, because letters are stored without their FHIR IDs. */
   uncheckedRetractions: count.optional(),
   /** The pairs of patient IDs that become one patient. */
   mergedPatients: count.optional(),
@@ -161,7 +161,7 @@ export const fileRemovalSchema = z.object({
   returning: count,
   /** The texts that are not reverted, because a person has marked spans in them. */
   keptTexts: count,
-  /** The later files whose unchanged rows an earlier release did not record. */
+  /** The later files whose unchanged rows were not recorded. */
   unrecordedFiles: z.array(z.string()),
   lacksManualRedaction: z.boolean(),
   /** The runs that trained on the file's rows or changes, or that build on such runs. */

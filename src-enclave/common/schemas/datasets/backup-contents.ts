@@ -18,7 +18,7 @@ export const backupContentsSchema = z.object({
   /** The versions, as `name@version`, whose rows were unreadable when the backup was made. `isKnown` ones were marked as damaged. */
   damaged: z.array(z.object({ name: z.string(), isKnown: z.boolean() })),
   hasRecoverySheet: z.boolean(),
-  /** The time at which a restored backup was made. Releases up to 0.5.0 did not record it. */
+  /** The time at which a restored backup was made, if its manifest states it. */
   createdAtMs: z.number().exactOptional(),
   recovered: recoveredSchema.exactOptional(),
 });

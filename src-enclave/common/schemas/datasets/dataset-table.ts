@@ -145,7 +145,7 @@ export type OpenedRow = z.infer<typeof openedRowSchema>;
 export const tableModelSchema = z.object({
   id: z.string(),
   from: z.enum(['run', 'study']),
-  /** Its number among the dataset's models. Release 0.3.0 stored none. */
+  /** Its number among the dataset's models, if that was recorded. */
   number: z.int().positive().optional(),
   isTestRun: z.boolean(),
   /** The number of test rows that had a value when they were predicted, and the number of those that were predicted exactly. */
@@ -153,7 +153,7 @@ export const tableModelSchema = z.object({
   right: count,
   /** False if no prediction can go without a review. */
   hasReliable: z.boolean(),
-  /** The decision threshold with which the table was predicted. Release 0.5.0 stored none. */
+  /** The decision threshold with which the table was predicted, if that was recorded. */
   threshold: z.number().optional(),
   /**
    * Set if this model has replaced its own predictions, as after a change of its threshold. `changed` counts those that got another value.

@@ -222,7 +222,7 @@ export const datasetCardSchema = z.strictObject({
     seed: count,
     /** False if the source has no patient key, or if a patient has rows in several sets. Read it through `splitUnitOf`. */
     isByPerson: z.boolean(),
-    /** Whether a split file puts a patient's rows into several sets. Earlier releases did not check this (registry/checked-split.ts). */
+    /** Whether a split file puts a patient's rows into several sets. Absent if that was not checked (migrations/dataset-split.ts). */
     hasOverlap: z.boolean().optional(),
   }),
   statistics: statisticsSchema,
@@ -232,7 +232,7 @@ export const datasetCardSchema = z.strictObject({
   signatures: z.array(signatureSchema),
   /** The person who imported the file, if the sign-off was postponed. This is not a signature. */
   importedBy: line.optional(),
-  /** From this time, an unsigned dataset cannot be used until it is signed. Nothing is deleted. Earlier releases set no limit. */
+  /** From this time, an unsigned dataset cannot be used until it is signed. Nothing is deleted. Absent if there is no limit. */
   signByMs: z.number().optional(),
   /** Present if the rows have no labels and are to be labelled in Cloister. No model can be trained on such a version. */
   toLabel: toLabelSchema.optional(),

@@ -75,7 +75,7 @@ const readingFactsSchema = z.object({
   labels: z.array(z.object({ label: z.string(), rows: count })).nullable(),
   /** The values of coded label columns that need a meaning. While one of them has none, no row is usable. */
   labelValues: z.array(valueQuestionSchema).optional(),
-  /** The columns with refusals, in a draft that an earlier release has read. */
+  /** The columns with refusals. Only migrations/import-draft.ts reads this, and nothing writes it. */
   refusals: z.array(refusalSchema).optional(),
   form: formSchema.optional(),
   declaredForm: formSchema.optional(),

@@ -130,7 +130,7 @@ export const doubtSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('same-ids'), name: z.string(), idKind: z.string(), patients: count }),
   /** The same for a file whose own kind nobody has declared. Only that declaration settles it, and no confirmation does. */
   z.object({ kind: z.literal('kind-needed'), name: z.string(), idKind: z.string(), patients: count }),
-  /** The datasets with these titles share decisions only because an earlier release inferred their kind from the form of their IDs. */
+  /** The datasets with these titles share decisions only because their kind was inferred from the form of their IDs. */
   z.object({ kind: z.literal('inferred-kind'), names: z.array(z.string()) }),
   /** The number of IDs that are the ID or an identifier of several FHIR patients. */
   z.object({ kind: z.literal('shared-ids'), ids: count }),

@@ -1,6 +1,6 @@
 // The version of the rules by which a data file is read. A run records it and reads its file by the same rules when it resumes, so a change
 // that makes a readable file give other rows needs a new version.
-//   1: Up to 0.3.0. A single exchange has only Alpaca's columns, and a response must be text.
+//   1: A single exchange has only Alpaca's columns, and a response must be text.
 //   2: An exchange can have a `context` and other column names, and a response that is an object is read as JSON.
 //   3: A FHIR document is left out if another one replaces it, or if a Bundle with other entries deletes it.
 //   4: Uncoded multi-label rows are left out, `asthma=1` is an answer about a label, and labels that differ only in case are refused.

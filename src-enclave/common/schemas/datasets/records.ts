@@ -185,7 +185,10 @@ export type Retraining = z.infer<typeof retrainingSchema>;
 export const twoVersionsCaution =
   'Anyone who has two versions of a model, such as those from before and after a withdrawal, can compare them. Unless both were trained with differential privacy, this can reveal the labels of the patients in whom they differ, and what their texts are about. If both have word lists, text profiles or trained embeddings, it can also list those patients’ words.';
 
-/** A withdrawal certificate, which this computer's device key signs. It states how many people were withdrawn, but never who. */
+/**
+ * A withdrawal certificate, which this computer's device key signs. It states how many people were withdrawn, but never who. A field that is
+ * added must be optional and have no default, so that the signatures of stored certificates still verify.
+ */
 export const certificateSchema = z.strictObject({
   schema: z.literal(1),
   id: certificateIdSchema,
@@ -205,14 +208,14 @@ export const certificateSchema = z.strictObject({
   dataset: datasetIdSchema.nullable(),
   /**
    * The datasets that patients' refusals reach, and the kinds of patient ID whose later datasets they reach too. Both are empty if no
-   * dataset had patient IDs yet, and the refusals then reach every later one. Certificates of earlier releases do not state it.
+   * dataset had patient IDs yet, and the refusals then reach every later one.
    */
   appliesTo: z.strictObject({ datasets: z.array(datasetIdSchema), idKinds: z.array(z.string()) }).exactOptional(),
   /** The number of people, or null for whole datasets. Counts under ten are not suppressed, as this is the hospital's own document. */
   people: count.nullable(),
   /** The rows of all datasets, so that a letter counts once for each question about it. */
   rows: count,
-  /** The number of distinct letters among the rows. Certificates of earlier releases do not state it. */
+  /** The number of distinct letters among the rows. */
   letters: count.exactOptional(),
   atMs: z.number(),
   fromNowOn: z.strictObject({
@@ -251,7 +254,7 @@ export const certificateSchema = z.strictObject({
    * the first round, so that checkpoint is the initial state. The adapters listed in `notUndone` are unchanged.
    */
   retrained: z.array(z.strictObject({ run: z.string(), by: z.string(), atMs: z.number() })),
-  /** What a model in `notUndone` and its replacement reveal together. Certificates of earlier releases do not state it. */
+  /** What a model in `notUndone` and its replacement reveal together. */
   caution: z.string().exactOptional(),
   audit: z.strictObject({ chain: z.string(), index: count, hash }),
 });

@@ -158,7 +158,7 @@ export async function findFileTable(
   const isNamed = (one: Candidate): boolean => findColumn([one.column], fileColumn ?? '') !== undefined;
   const hasColumn = typeof fileColumn === 'string';
   const asked = (hasColumn ? all.filter(isNamed) : likely).filter(inTable);
-  // Earlier releases joined a single candidate without asking, and their runs must resume.
+  // Readers before version 4 join a single candidate without asking.
   const isAccepted = hasColumn || (options.readerVersion ?? currentReaderVersion) < 4;
   const chosen = isAccepted && asked.length === 1 ? asked[0] : certainOf(asked);
   if (asked.length === 0 && failures[0] !== undefined) throw failures[0];

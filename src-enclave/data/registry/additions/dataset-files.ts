@@ -1,5 +1,5 @@
-// Lists the files of a dataset's import, and records which rows each added file brought or retracted. The imported file, the files that
-// earlier releases added, and those that a further question began with are known from the cards alone.
+// Lists the files of a dataset's import, and records which rows each added file brought or retracted. The imported file, the files that a
+// further question began with, and any other file without such a record are known from the cards alone.
 
 import { z } from 'zod';
 import { sha256OfJson } from '../../../common/base/digest.ts';
@@ -111,7 +111,7 @@ export function recordedContributions({ database }: Store['vault'], place: numbe
   return contributions;
 }
 
-/** Returns a letter's row in its file. An earlier release did not number the rows of a file from which it left some out. */
+/** Returns a letter's row in its file. It is null if rows of the file were left out and the others were not numbered. */
 export function sourceRowOf(card: DatasetCard, { sourceRow, row }: PooledRow): number | null {
   const isWhole = card.source.rows + card.source.rowErrors === rowsOf(card);
   return sourceRow ?? (isWhole ? row + 1 : null);

@@ -5,9 +5,9 @@ import { z } from 'zod';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { type ImportAnswers, importAnswerSchemas } from '../../../common/schemas/datasets/import-steps.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
-import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { identifierClasses } from '../../identifiers/identifier-class.ts';
 import type { FolderJoin } from '../../rows/chosen-join.ts';
+import { choicesOnCard } from '../../../migrations/dataset.ts';
 
 const { source, fields, minimise, identifiers } = importAnswerSchemas;
 const choicesSchema = z.object({
@@ -28,34 +28,13 @@ export function keepChoices({ database }: Store, dataset: string, answers: Impor
   ]);
 }
 
-/** Earlier releases stored only the card. @throws Failure option-invalid if it does not tell how the texts were redacted. */
-function choicesOnCard(card: DatasetCard): ImportChoices {
-  const { classes, detectors } = card.identifiers;
-  if (Object.keys(detectors).some((name) => name.startsWith('site:') || name === 'language model'))
-    throw failureFor('option-invalid', 'addUnknownRedaction', { title: card.title });
-  return choicesSchema.parse({
-    source: {},
-    fields: {
-      columns: Object.fromEntries(card.columns.map(({ name, use }) => [name, use])),
-      recordId: card.recordId,
-      toLabel: card.toLabel,
-    },
-    minimise: {},
-    identifiers: {
-      decisions: Object.fromEntries(
-        classes.flatMap(({ class: name, decision }) => (decision ? [[name, decision]] : [])),
-      ),
-    },
-  });
-}
-
 function storedChoices({ database }: Store, card: DatasetCard): ImportChoices {
   const stored = database.one(
     'select body from import_choices where dataset = ?',
     [card.dataset],
     z.object({ body: z.string() }),
   );
-  return stored === null ? choicesOnCard(card) : choicesSchema.parse(JSON.parse(stored.body));
+  return choicesSchema.parse(stored === null ? choicesOnCard(card) : JSON.parse(stored.body));
 }
 
 /** Replaces the list of columns that only seem to record consent. */

@@ -13,7 +13,7 @@ import { type LetterStates, statesOfResource } from './letter-states.ts';
 type Store = Pick<Registry, 'vault' | 'datasets'>;
 type Letter = Pick<DatasetRow, 'resource' | 'person'>;
 
-/** Earlier releases stored a resource's ID without its type, so only the retraction of a document is applied to such a row. */
+/** A row without `resource` has only its record ID, which lacks the type. Only the retraction of a document is applied to such a row. */
 const documentReference = /^(?:DocumentReference|DiagnosticReport|Composition)\/(.+)$/;
 
 /** A letter is looked up several times, but a large import must not keep the states of all letters. */

@@ -197,7 +197,7 @@ export async function matchAddition(
     if (found || removed.has(stored.row) || (haveAllIds && recordOf(stored.row) !== undefined)) continue;
     if (byPatient.has(patients.keyOf(stored)) || byText.has(textKey(stored))) unmatched.add(stored);
   }
-  // These rows may have been redacted differently, or have lost their IDs in a withdrawal by an earlier release.
+  // These rows may have been redacted differently, or be stored without their IDs since a withdrawal.
   const open = [...rows].flatMap(([one, stored]) => (stored ? [] : one));
   const mayDiffer = open.some(isSame.mayDiffer);
   const candidateKey = (row: Omit<DatasetRow, 'part'>): string =>

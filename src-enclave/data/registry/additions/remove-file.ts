@@ -166,7 +166,7 @@ async function decisionsOf(data: HospitalData, { card, files, file }: Situation,
       dropsRefusals,
       patients: known.flatMap(({ marks, unstored }) => [...marks, ...unstored]),
       mayStay: (hashes) => !needsDecision || hashes.some((hash) => stored.has(hash)),
-      // An imported file, and the decisions of earlier releases, can be recognised only by their name and time.
+      // An imported file, and decisions without the hash of their file, can be recognised only by their name and time.
       brought: ({ source: { fileName, sha256 }, recordedAtMs }) =>
         fileName === file.fileName &&
         (sha256 === undefined || file.place === null

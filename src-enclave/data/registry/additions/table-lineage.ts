@@ -13,6 +13,7 @@ import type { RegisterRequest } from '../consent/register-request.ts';
 import { type Store, tableVersions } from '../versions/earlier-imports.ts';
 import { type RowMark, nullIfUnreadable } from '../row-marks.ts';
 import type { LetterVersions } from './letter-versions.ts';
+import { positionsBefore } from '../../../migrations/dataset.ts';
 
 export type Removals = NonNullable<RegisterRequest['removals']>;
 
@@ -47,18 +48,13 @@ const letterOf = ({ person, text }: RowMark): string => `${person} ${text}`;
 const lettersIn = async (store: Store, card: DatasetCard): Promise<string[]> =>
   (await readableMarks(store, card))?.map(letterOf) ?? [];
 
-/** Rows keep their positions, except that earlier releases dropped withdrawn rows when they saved reviewed forms. */
+/** Returns the versions from which a table was made, oldest first. */
 export async function ancestorsOf(store: Store, newest: DatasetCard): Promise<Ancestor[]> {
   const ancestors: Ancestor[] = [];
-  let positions = Array.from({ length: rowsOf(newest) }, (_, row) => row);
+  let positions: readonly number[] = Array.from({ length: rowsOf(newest) }, (_, row) => row);
   for (const card of lineageOf(store, newest).toReversed()) {
     const later = ancestors[0]?.card ?? card;
-    if (rowsOf(later) < rowsOf(card)) {
-      const letters = await lettersIn(store, card);
-      let found = -1;
-      const earlier = (await lettersIn(store, later)).map((letter) => (found = letters.indexOf(letter, found + 1)));
-      positions = positions.map((position) => earlier[position] ?? -1);
-    }
+    positions = await positionsBefore(positions, { later, earlier: card }, async (one) => await lettersIn(store, one));
     const own = positions;
     const positionOf = (row: number): number | undefined => {
       const position = own[row] ?? -1;

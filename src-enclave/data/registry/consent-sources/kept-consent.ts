@@ -10,7 +10,7 @@ export const keptConsentSchema = z.object({
   periods: z.record(z.string(), z.array(z.object({ fromMs: z.number(), toMs: z.number() })).readonly()).default({}),
   /** The register knows only patients, so the time of each refusal in a row without a patient ID is kept here, by the letter's keyed hash. */
   refusedLetters: z.record(z.string(), z.number()).default({}),
-  /** True if a person gave or confirmed each meaning of the reading's columns. Releases up to 0.5.0 also stored guesses. */
+  /** True if a person gave or confirmed each meaning of the reading's columns. Otherwise it may hold guesses. */
   isStated: z.boolean().optional(),
 });
 export type KeptConsent = z.infer<typeof keptConsentSchema>;

@@ -9,7 +9,6 @@ import { planChange } from '../consent/plan-change.ts';
 import type { RegisterRequest } from '../consent/register-request.ts';
 import type { Draft } from '../import-draft.ts';
 import { statusUnder } from './apply-reading.ts';
-import { keptConsentSchema } from './kept-consent.ts';
 import type { PendingConsent } from './pending-schema.ts';
 import type { ConsentPlan } from './plan-consent.ts';
 import { type ConsentFile, rowsIn } from './scan-consent.ts';
@@ -34,23 +33,6 @@ export function pendingOf({ confirmed, scan, toKeep }: ConsentPlan, leftOutIds: 
     toKeep,
     merges: scan.merges,
     identifiers: scan.identifiers,
-  };
-}
-
-/** An earlier release kept no decisions with its staged rows. Returns null if the source can or must be read again. */
-export async function pendingOfEarlierDraft(draft: Draft, { path, key }: Staged): Promise<PendingConsent | null> {
-  if (existsSync(draft.path) || draft.facts.reading?.refusals !== undefined) return null;
-  const patients = new Map<string, PendingConsent['patients'][number]>();
-  const merges: [string, string][] = [];
-  for await (const { person, stored, patientId = '', linkedIds = [] } of readStaging(path, key)) {
-    if (person !== null) patients.set(person, { person, stored, patientId, isPermitted: true, isUnstored: false });
-    for (const other of linkedIds) merges.push([patientId, other]);
-  }
-  return {
-    statements: [],
-    merges,
-    patients: [...patients.values()],
-    toKeep: keptConsentSchema.parse({}),
   };
 }
 

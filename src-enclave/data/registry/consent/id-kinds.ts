@@ -24,20 +24,6 @@ export function haveSameLetters(one: KnownPatients, other: KnownPatients): boole
   return new Set(common.map(({ text }) => text)).size >= minSigns;
 }
 
-/** Returns the numberings of the datasets that earlier releases imported. */
-export function inferredNumberings(register: Register, known: readonly KnownPatients[]): Numbering[] {
-  const inferred = new Map<string, Numbering>();
-  const kindOf = ({ dataset }: KnownPatients) => (register.numberingOf(dataset) ?? inferred.get(dataset))?.idKind;
-  for (const one of known) {
-    const { dataset, hashes } = one;
-    if (kindOf(one) !== undefined || hashes.size === 0) continue;
-    const twin = known.find((other) => kindOf(other) !== undefined && haveSameLetters(one, other));
-    const idKind = (twin && kindOf(twin)) ?? register.idKindOf(dataset);
-    inferred.set(dataset, { kind: 'numbering', dataset, idKind, isDeclared: false, recordedAtMs: 0 });
-  }
-  return [...inferred.values()];
-}
-
 /**
  * Returns the numbering of the request's dataset, if it is new or changes.
  * @throws Failure option-invalid if a file declares another kind than was declared for its dataset.

@@ -9,11 +9,11 @@ import { historyUnknownSince } from '../history/stored-history.ts';
 import type { Stores } from '../stores.ts';
 import { SpellingHashes } from '../key-spellings.ts';
 import type { RowMark } from '../row-marks.ts';
-import { inferredNumberings } from './id-kinds.ts';
 import { knownPatients } from './known-patients.ts';
 import { byDate } from './register-content.ts';
 import type { PatientDecision } from './register.ts';
 import { ownHashes } from './row-gate.ts';
+import { withInferredNumberings } from '../../../migrations/consent-register.ts';
 
 function recorded(decisions: readonly PatientDecision[]): RecordedDecision[] {
   const all = decisions.map(({ entry: { decision, source, scope, certificate }, ...dates }) => ({
@@ -33,7 +33,7 @@ export async function lookUpPatient(data: Stores, id: string): Promise<PatientLo
   if (search.positions.length === 0) throw failureFor('option-invalid', 'noIds');
   await data.log.append({ action: 'patient.searched', role: 'steward', outcome: 'done' });
   const known = await knownPatients(data);
-  const register = datasets.consent.register.with(inferredNumberings(datasets.consent.register, known));
+  const register = withInferredNumberings(datasets.consent.register, known);
   const decisions: PatientDecision[] = [];
   const found: PatientLookup['datasets'] = [];
   for (const [dataset, imports] of Map.groupBy(known, (one) => one.dataset)) {

@@ -10,7 +10,7 @@ import { doubtAbout, effectOnRows } from './change-effect.ts';
 import { DraftChange, isList } from './draft-change.ts';
 import { carriedRefusals } from './file-patients.ts';
 import { identityDoubts } from './identity-doubts.ts';
-import { inferredNumberings, requestedNumbering } from './id-kinds.ts';
+import { requestedNumbering } from './id-kinds.ts';
 import { type KnownPatients, knownPatients } from './known-patients.ts';
 import { letterPlaces } from './letter-places.ts';
 import { liftedPatients, outweighedPatients } from './named-patients.ts';
@@ -19,6 +19,7 @@ import type { RegisterRequest, RowPatient } from './register-request.ts';
 import { removalOf } from './removals.ts';
 import { RowGate, ownHashes } from './row-gate.ts';
 import { scopeDoubts } from './scope-doubts.ts';
+import { withInferredNumberings } from '../../../migrations/consent-register.ts';
 
 export type ChangeEffect = WithdrawalEffect & {
   /** The user must confirm these before the change is made. */
@@ -55,7 +56,7 @@ export async function planChange(registry: Registry, request: RegisterRequest, n
   const stored = datasets.consent.register;
   const recordedAtMs = stored.nextTime(nowMs);
   const known = await knownPatients(registry);
-  const inferred = stored.with(inferredNumberings(stored, known));
+  const inferred = withInferredNumberings(stored, known);
   const register = inferred.with(
     await requestedNumbering(registry, request, { register: inferred, known, recordedAtMs }),
   );

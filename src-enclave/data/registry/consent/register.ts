@@ -64,7 +64,7 @@ export class Register {
     return items.length === 0 ? this : new Register([...this.items, ...items], this);
   }
 
-  /** Returns undefined for a dataset of an earlier release, until the register next changes. */
+  /** Returns undefined if none is recorded yet (migrations/consent-register.ts). */
   numberingOf(dataset: string): Numbering | undefined {
     return this.#numberings.get(this.originOf(dataset));
   }

@@ -32,7 +32,7 @@ export function keepRunConsent(
   database.run(`update dataset_use set consent = ? ${ofUse}`, [JSON.stringify(consent), run, dataset, version]);
 }
 
-/** Returns undefined without patient IDs, and for a run of an earlier release. */
+/** Returns undefined if none was recorded, as for a version without patient IDs. */
 export function consentOfRun(
   { database }: Pick<Vault, 'database'>,
   { run, dataset, version }: Use,

@@ -18,7 +18,7 @@ const useSchema = z.object({
     .nullable(),
 });
 
-/** `skipped` is null for a run of an earlier release. */
+/** `skipped` is null if the run's rows were not recorded. */
 export function storedUse({ database }: Store['vault'], run: string, { dataset, version }: Version) {
   const sql = `select started_at_ms as startedAtMs, skipped_rows as skipped from dataset_use ${ofUse}`;
   return database.one(sql, [run, dataset, version], useSchema);
@@ -38,7 +38,7 @@ export async function skippedRows(
 ): Promise<ReadonlySet<number> | null> {
   const use = storedUse(vault, run, card);
   if (use?.skipped) return new Set(use.skipped);
-  // The rows of a run of an earlier release, or of one that only the log knows, follow from the decisions before its start.
+  // Rows that were not recorded, as for a run that only the log knows, follow from the decisions before its start.
   const startedAtMs =
     use?.startedAtMs ?? storedEntries(vault, 'run.started').find(({ event }) => event.object?.id === run)?.atMs;
   if (startedAtMs === undefined) return null;

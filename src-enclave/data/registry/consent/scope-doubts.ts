@@ -53,7 +53,7 @@ function usedElsewhere({ register, scope, stillIn }: DraftChange, { dataset }: R
   );
 }
 
-/** Release 0.5.0 took IDs for the hospital's by their form, so two of its datasets may share that kind and be unrelated. */
+/** An undeclared numbering of the hospital's kind was inferred from the form of the IDs, so two datasets with it may be unrelated. */
 function sharedByInference(draft: DraftChange, { dataset }: RegisterRequest, { known }: Situation, moved: Set<string>) {
   const { register } = draft;
   const isInferred = (name: string): boolean =>

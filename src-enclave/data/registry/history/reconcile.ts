@@ -21,6 +21,7 @@ import {
   storeEntry,
   type LastingEntry,
 } from './stored-history.ts';
+import { lastKnownMs } from '../../../migrations/audit-log.ts';
 
 /** The bookmark passes other than lasting entries only once there are this many. That saves writes, but each entry reads them again. */
 const maxRecordsReadAgain = 16;
@@ -70,18 +71,6 @@ export async function reconcile(stores: Stores): Promise<void> {
   await completeLog(stores, whole.lasting, unknownSinceMs);
   const { end } = await readLog(folder, whole.end);
   if (end !== null) setBookmark(vault, end);
-}
-
-/**
- * Stored data of an earlier release has no bookmark, so its own log is recognised by the hashes of its datasets. Returns null beside that
- * log, and otherwise the time of its newest dataset or run.
- */
-function lastKnownMs(vault: Vault, { contents, isPruned }: Awaited<ReturnType<typeof readLog>>): number | null {
-  const datasets = new DatasetRegistry(vault);
-  const cards = datasets.names().flatMap((name) => datasets.versionsOf(name).map(({ card }) => card));
-  if (cards.length === 0 || isPruned || cards.some(({ contentSha256 }) => contents.has(contentSha256))) return null;
-  const starts = datasets.names().flatMap((name) => datasets.usesOf(name).map(({ startedAtMs }) => startedAtMs));
-  return Math.floor(Math.max(...cards.map(({ createdAtMs }) => createdAtMs), ...starts));
 }
 
 /** Applies the entries that the stored data lacks, in one transaction. */

@@ -15,7 +15,7 @@ type Store = Pick<Vault, 'database'>;
 export type LastingEntry = {
   /** The hash that the entry had in the log where it was first written. It identifies the entry in every log. */
   readonly origin: string;
-  /** The time at which it was first written, or 0 if it comes from an earlier release's backup. */
+  /** The time at which it was first written, or 0 if that is unknown (migration 17 in migrations/vault.ts). */
   readonly atMs: number;
   readonly event: ReadAuditEvent;
 };

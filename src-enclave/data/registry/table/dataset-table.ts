@@ -13,7 +13,6 @@ import {
 import { importedVersionOf, importerOf, type DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { ReviewSummary } from '../../../common/schemas/datasets/label-review.ts';
 import { specOf, supports } from '../../../common/schemas/tasks/index.ts';
-import { rowsOf } from '../card-facts.ts';
 import { GivenLabels } from '../given-labels.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
@@ -26,6 +25,7 @@ import { refusalOfTextExport, requireLocalUse } from '../permission.ts';
 import { overruledRows } from './row-history.ts';
 import { labelNamesOf } from './store-labels.ts';
 import { labelsValue, valuesIn } from './table-values.ts';
+import { sourceRowOf } from '../additions/dataset-files.ts';
 
 /** A row of the table with its stored row, which stays in the enclave. */
 export type JoinedRow = Omit<TableRow, 'excerpt' | 'probability' | 'notes'> & { readonly source: PooledRow };
@@ -173,8 +173,6 @@ export class DatasetTable {
   #join(source: PooledRow, entries: ReturnType<typeof readEntries>): JoinedRow {
     const { card } = this;
     const { given, forms, correctedFrom, reviewers, ids, predictions } = entries;
-    // If rows were left out and no row numbers were recorded, a row's position says nothing about its place in the file.
-    const isWhole = card.source.rows + card.source.rowErrors === rowsOf(card);
     const hasLabels = supports(card.task, 'labelling');
     const { row, part, first, outcome } = source;
     const answer = given.get(row);
@@ -186,7 +184,7 @@ export class DatasetTable {
       row,
       part,
       labels,
-      sourceRow: source.sourceRow ?? (isWhole ? row + 1 : null),
+      sourceRow: sourceRowOf(card, source),
       id: ids.get(row) ?? null,
       isSkipped: answer?.state === 'skipped',
       by: answer?.state === 'open' ? null : (answer?.by ?? reviewers?.get(row) ?? null),

@@ -3,7 +3,7 @@
 import { isBlind, type Reasons } from '../../../common/schemas/datasets/dataset-table.ts';
 import { hasOffsets } from '../../../common/schemas/tasks/index.ts';
 import type { DatasetTable, JoinedRow } from './dataset-table.ts';
-import { predictedSpans } from '../../../migrations/predicted-spans.ts';
+import { predictedSpans } from '../../../migrations/predictions.ts';
 import { predictionDetails, tableModelOf } from './stored-predictions.ts';
 
 /** A model can have thousands of labels. */

@@ -17,7 +17,7 @@ import { rowValue } from '../row-values.ts';
 
 type Store = Pick<Vault, 'database'>;
 
-/** `labels` gives the order of the probabilities. Release 0.3.0 stored neither. */
+/** `labels` gives the order of the probabilities. It is absent if the predictions have none. */
 const storedModelSchema = z.object({
   model: tableModelSchema,
   fingerprint: z.string(),

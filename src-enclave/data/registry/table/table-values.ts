@@ -3,10 +3,10 @@
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { type FieldValue, isSameValue } from '../../../common/schemas/tasks/fields/form.ts';
 import type { Span } from '../../../common/schemas/tasks/spans/offsets.ts';
-import { fieldAt, findInValues } from '../../forms/form-identifiers.ts';
 import { hasOffsets, hasTarget, isGenerative, specOf } from '../../../common/schemas/tasks/index.ts';
 import { statedIn, unfilled } from '../../../common/schemas/tasks/fields/index.ts';
 import { writtenSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
+import { uncheckedIdentifierFields } from '../../../migrations/dataset.ts';
 
 /** Writes labels in a fixed order, so that equal sets have equal values. */
 export const labelsValue = (names: readonly string[]): string => names.toSorted().join('; ');
@@ -17,16 +17,16 @@ export const spansValue = (text: string, spans: readonly Span[]): string =>
     .map(({ start, end, label }) => `${label}: ${text.slice(start, end)}`)
     .join('; ');
 
-/** Stands for an identifier among the form values of an earlier release, which stored them without checking. */
+/** Stands for an identifier among a form's values. */
 export const redactedValue = '[REDACTED]';
 
-export function valuesIn({ task, form, identifiers }: DatasetCard, outcome: string, text: string): FieldValue[] | null {
+export function valuesIn(card: DatasetCard, outcome: string, text: string): FieldValue[] | null {
+  const { task, form } = card;
   if (!hasTarget(task)) return [];
   if (outcome === unfilled) return null;
   if (form !== undefined) {
     const stated = new Map(statedIn(outcome).map(([name, value]) => [name, value]));
-    if (identifiers.valuesRemoved === undefined)
-      for (const { start } of findInValues(outcome, form)) stated.set(fieldAt(outcome, start), redactedValue);
+    for (const name of uncheckedIdentifierFields(card, outcome)) stated.set(name, redactedValue);
     return form.fields.map(({ name }) => stated.get(name) ?? null);
   }
   if (hasOffsets(task)) return [spansValue(text, writtenSpans(outcome) ?? [])];

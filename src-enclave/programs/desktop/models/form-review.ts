@@ -220,7 +220,7 @@ export class FormReview {
       values: values.map((one) => {
         const { field } = one;
         const [saved, draft] = [valueIn(outcome, field), drafted?.find(({ name }) => name === field.name)?.entry];
-        // Release 0.2.0 stored imported values without redacting them.
+        // An imported value may not have been redacted, so it is sent only if the redacted letter states it.
         const isHidden =
           saved === valueIn(imported, field) &&
           choicesOf(field) === null &&

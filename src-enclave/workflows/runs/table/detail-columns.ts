@@ -12,16 +12,9 @@ import {
 } from '../../../data/registry/table/stored-predictions.ts';
 import type { Cell } from '../predict/table-formats.ts';
 import { noteText } from '../predict/table-lines.ts';
+import { probabilityFromConfidence } from '../../../migrations/predictions.ts';
 
 export type Column = readonly [head: string, cell: (row: JoinedRow) => Cell];
-
-/** Release 0.3.0 stored only the predicted label's probability. With two labels, that determines the other one. */
-function fromConfidence({ predicted }: JoinedRow, label: string, labels: readonly string[]): Cell {
-  const { value, confidence = null } = predicted?.[0] ?? {};
-  if (confidence === null || !labels.includes(String(value))) return '';
-  if (value === label) return confidence;
-  return labels.length === 2 ? Number((1 - confidence).toFixed(6)) : '';
-}
 
 function passageIn({ source }: JoinedRow, passage: PredictionDetails['passage']): string {
   if (passage === undefined) return '';
@@ -49,7 +42,7 @@ export function detailColumns(
   };
   const probabilities = labels.map((label, at): Column => [
     `p(${label})`,
-    (row) => detailsOf(row)?.probabilities?.[at] ?? fromConfidence(row, label, labels),
+    (row) => detailsOf(row)?.probabilities?.[at] ?? probabilityFromConfidence(row, label, labels) ?? '',
   ]);
   const passage: Column = [say.passage, (row) => passageIn(row, detailsOf(row)?.passage)];
   const name = model.number === undefined ? model.id : `${model.number} (${model.id})`;

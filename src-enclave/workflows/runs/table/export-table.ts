@@ -13,7 +13,7 @@ import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { fileOfRow, filesOf } from '../../../data/registry/additions/dataset-files.ts';
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
-import { type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
+import type { DatasetTable, JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { identifyingIdsNote } from '../../../data/registry/table/identifying-ids.ts';
 import { RandomCheck } from '../../../data/registry/table/random-check.ts';
 import { valueCell } from '../fields/form-lines.ts';
@@ -73,7 +73,7 @@ function columnsOf(
     ...when(model?.isTestRun === true, [use, ({ predicted }) => (predicted === null ? '' : testRun)]),
     ...when(includesText, [say.text, ({ source }) => source.first]),
     ...when(includesText && hasPair(card.task), [say.secondText, ({ source }) => source.second ?? '']),
-    // These come last, so that the other columns keep the positions that they had in release 0.3.0.
+    // These come last, because their number varies and scripts may read the other columns by position.
     ...detailColumns(table, { language, includesText }),
     ...when(hasAddedRows, [say.file, ({ source }) => fileOfRow(files, source)?.fileName ?? '']),
   ];

@@ -146,7 +146,7 @@ export async function predictTable(
   const { identity, labels, threshold } = predictor;
   const answered = tested.filter(({ guesses }) => guesses !== null);
   const measured = { tested: answered.length, right, hasReliable: reliable.size > 0 };
-  // The fingerprints of release 0.3.0 lack the labels, so its predictions are made again, with their details.
+  // The labels give the order of the probabilities, so predictions that were stored without them are made again.
   const fingerprint = sha256OfJson([id, identity, [...reliable], labels ?? []]);
   const setModel = (renewal: TableModel['renewal']): void => {
     const model = { id, from, isTestRun, number, ...measured, threshold, renewal };

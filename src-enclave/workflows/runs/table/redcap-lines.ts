@@ -16,7 +16,7 @@ import {
 import type { Field, FieldValue } from '../../../common/schemas/tasks/fields/form.ts';
 import { notInText } from '../../../data/forms/form-identifiers.ts';
 import { rowValues } from '../../../data/registry/row-values.ts';
-import { type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
+import type { DatasetTable, JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { csvCell, isRaw, placeOfField, redcapCell } from '../fields/redcap-file.ts';
 import { redactedValue } from '../../../data/registry/table/table-values.ts';
 
@@ -46,7 +46,7 @@ function headerOf(card: DatasetCard, variables: readonly Variable[]): string {
   return `${heads.join(',')}\r\n`;
 }
 
-/** Returns a function that gives a row's place, with its cells in the order of the header. Release 0.3.0 stored no places. */
+/** Returns a function that gives a row's place, with its cells in the order of the header. It fails for a row without a stored place. */
 function placeReader({ card, data }: DatasetTable): (row: number) => RedcapPlace {
   const heads = placeColumns(card.columns);
   const places = rowValues(data.vault, 'row_place', card);

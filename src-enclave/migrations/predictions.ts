@@ -1,7 +1,8 @@
-// Gives the offsets of the spans that a model predicted for a row, so that a person can start from them.
+// Supplies the details that earlier releases did not store with the predictions in a dataset's table.
 
 import type { DatasetCard } from '../common/schemas/datasets/dataset.ts';
 import type { Span } from '../common/schemas/tasks/spans/offsets.ts';
+import type { JoinedRow } from '../data/registry/table/dataset-table.ts';
 import { spansValue } from '../data/registry/table/table-values.ts';
 
 const isInWord = (text: string, offset: number): boolean =>
@@ -33,7 +34,7 @@ function spansByWords(text: string, value: string, labels: readonly string[]): S
 }
 
 /**
- * Returns undefined if the prediction does not fit the text.
+ * Returns the offsets of the spans that a model predicted for a row, or undefined if the prediction does not fit the text.
  * @param value The prediction as the table shows it.
  */
 export function predictedSpans(
@@ -43,4 +44,16 @@ export function predictedSpans(
   stored: Span[] | undefined,
 ): Span[] | undefined {
   return [stored ?? [], spansByWords(text, value, labels)].find((spans) => spansValue(text, spans) === value);
+}
+
+/** Release 0.3.0 stored only the predicted label's probability. With two labels, that determines the other one. */
+export function probabilityFromConfidence(
+  { predicted }: JoinedRow,
+  label: string,
+  labels: readonly string[],
+): number | null {
+  const { value, confidence = null } = predicted?.[0] ?? {};
+  if (confidence === null || !labels.includes(String(value))) return null;
+  if (value === label) return confidence;
+  return labels.length === 2 ? Number((1 - confidence).toFixed(6)) : null;
 }
