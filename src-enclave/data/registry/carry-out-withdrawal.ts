@@ -9,6 +9,7 @@ import type { Change } from './history/changes.ts';
 import { recordChange, type ChangeLog } from './history/record-change.ts';
 import { withdrawSecrets } from './run-secrets.ts';
 import { voidStates } from './run-traces.ts';
+import { productVersion } from '../../common/base/assets.ts';
 
 export type WithdrawalOptions = Omit<Registry, 'log'> & {
   readonly log: ChangeLog & Pick<AuditChain, 'history'>;
@@ -81,9 +82,10 @@ export async function carryOutWithdrawal(
 export async function certify(
   options: Pick<WithdrawalOptions, 'vault' | 'log'>,
   action: 'records.withdrawn' | 'certificate.issued',
-  body: CertificateBody,
+  stated: CertificateBody,
   change: Change = {},
 ): Promise<SignedCertificate> {
+  const body = { ...stated, release: productVersion() };
   const ids = { certificate: body.id };
   const counts = {
     rows: body.rows,

@@ -12,6 +12,7 @@ import {
 import { sampleState } from '../../common/schemas/datasets/text-sample.ts';
 import { identifierReportOf } from './identifier-report.ts';
 import type { Draft } from './import-draft.ts';
+import { creationAt } from './card-facts.ts';
 
 const maxUnsignedMs = 90 * 24 * 3_600_000;
 
@@ -49,7 +50,7 @@ export function cardOfImport(
     ...(reading.declaredForm && { declaredForm: reading.declaredForm }),
     contentSha256: written.sealed.sha256,
     contentBytes: written.sealed.bytes,
-    createdAtMs: atMs,
+    ...creationAt(atMs),
     source: {
       fileName: draft.fileName,
       kind: source.kind,

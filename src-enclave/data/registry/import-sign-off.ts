@@ -19,7 +19,7 @@ import {
 } from '../../common/schemas/datasets/dataset.ts';
 import type { SamplePage, SampleRequest } from '../../common/schemas/datasets/import-view.ts';
 import { sampleState } from '../../common/schemas/datasets/text-sample.ts';
-import { rowsOf } from './card-facts.ts';
+import { rowsOf, creationAt } from './card-facts.ts';
 import { auditEventOf, type HospitalData } from './hospital-data.ts';
 import { cardToLabel, keepLabels } from './labelled-versions.ts';
 import { copyDescription } from './labelling-descriptions.ts';
@@ -144,7 +144,7 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
     ...signed(source, decisions.maskedAgain),
     version: datasets.nextVersion(dataset),
     ...(source.reviewed && { reviewed: { ...source.reviewed, of: datasets.nextVersion(dataset) } }),
-    createdAtMs: atMs,
+    ...creationAt(atMs),
     ...wholeContent(sealed),
     table: undefined,
     addition: undefined,

@@ -6,7 +6,7 @@ import { englishOr, failureFor, phrase } from '../../common/i18n/failure-message
 import { ContentWriter, wholeContent } from '../import/build-content.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
-import { rowsOf } from './card-facts.ts';
+import { rowsOf, creationAt } from './card-facts.ts';
 import { GivenLabels, hasNewLabels, labelsSha256, type GivenLabel, outcomeOfLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { requireLocalUse } from './permission.ts';
@@ -113,7 +113,7 @@ export async function keepLabels(
     ...source,
     ...wholeContent(sealed),
     version,
-    createdAtMs: atMs,
+    ...creationAt(atMs),
     labels: [...labels],
     rows,
     statistics,

@@ -18,6 +18,7 @@ import { moveRowValues } from './row-values.ts';
 import type { PooledRow } from './stored-rows.ts';
 import { putOutcome } from './table/row-history.ts';
 import { logOnVersion } from './dataset-log.ts';
+import { creationAt } from './card-facts.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 export type FormCard = DatasetCard & { readonly form: Form };
@@ -150,7 +151,7 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
     ...wholeContent(sealed),
     table: undefined,
     version: datasets.nextVersion(dataset),
-    createdAtMs: atMs,
+    ...creationAt(atMs),
     labels: [...labels],
     rows,
     statistics,

@@ -26,6 +26,8 @@ const manifestSchema = z.object({
   /** The recovery sheet's copy of the key is kept here instead of in the key file, so that the sheet does not open the backup. */
   recovery: bySecretSchema.optional(),
   createdAtMs: z.number().optional(),
+  /** The version of Cloister that made the backup. */
+  release: z.string().optional(),
 });
 export type Manifest = z.infer<typeof manifestSchema>;
 

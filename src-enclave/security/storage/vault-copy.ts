@@ -25,6 +25,7 @@ import type { VaultDatabase } from './vault-database.ts';
 import { keyFileFor, readVaultFile, writeVaultFile, type Unlock, type VaultFile } from './vault-key.ts';
 import { pathsIn, vaultFolder } from './vault-paths.ts';
 import { contentIn, openVault, type Vault } from './vault.ts';
+import { productVersion } from '../../common/base/assets.ts';
 
 /** The means of unlocking the vault, or the vault itself if this process has it open. */
 export type BackupSource = Unlock | Vault;
@@ -86,7 +87,7 @@ async function writeBackup(dataRoot: string, vault: Vault, to: string, createdAt
   });
   for (const file of [basename(target.database), ...Object.values(models).flatMap((packed) => Object.values(packed))])
     files[file] = await sha256OfFile(join(to, file));
-  await writeManifest(to, key, { files, models, recovery, createdAtMs });
+  await writeManifest(to, key, { files, models, recovery, createdAtMs, release: productVersion() });
   return contents;
 }
 

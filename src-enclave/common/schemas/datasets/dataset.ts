@@ -191,6 +191,8 @@ export const datasetCardSchema = z.strictObject({
   /** Present if the rows are stored in files that other versions may share. Read it through `segmentsOf`. */
   segments: z.array(segmentSchema).optional(),
   createdAtMs: z.number(),
+  /** The version of Cloister that created this version of the dataset, if that was recorded. */
+  release: z.string().optional(),
   source: z.strictObject({
     fileName: z.string().max(300),
     kind: z.string(),

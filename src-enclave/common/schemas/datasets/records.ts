@@ -256,6 +256,8 @@ export const certificateSchema = z.strictObject({
   retrained: z.array(z.strictObject({ run: z.string(), by: z.string(), atMs: z.number() })),
   /** What a model in `notUndone` and its replacement reveal together. */
   caution: z.string().exactOptional(),
+  /** The version of Cloister that last issued the certificate. */
+  release: z.string().exactOptional(),
   audit: z.strictObject({ chain: z.string(), index: count, hash }),
 });
 export type Certificate = z.infer<typeof certificateSchema>;

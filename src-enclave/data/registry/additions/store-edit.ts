@@ -6,7 +6,7 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import { type DatasetCard, importedVersionOf, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { SignedCertificate } from '../../../common/schemas/datasets/records.ts';
-import { rowsOf } from '../card-facts.ts';
+import { rowsOf, creationAt } from '../card-facts.ts';
 import { commitChange } from '../consent/commit-change.ts';
 import type { RegisterRequest } from '../consent/register-request.ts';
 import { storeItems } from '../consent/register-store.ts';
@@ -85,7 +85,7 @@ function labelledAfter(newest: DatasetCard, card: DatasetCard, { appended, chang
   return {
     ...newest,
     version: version + 1,
-    createdAtMs,
+    ...creationAt(createdAtMs),
     table,
     source,
     addition: card.addition,
@@ -109,7 +109,7 @@ async function storeVersion(data: HospitalData, plan: EditPlan, occasion: Occasi
     ...plan.described,
     ...(await writeEditedContent(vault.content, source, edits, appended)),
     version,
-    createdAtMs: atMs,
+    ...creationAt(atMs),
     rows,
     source: { ...source.source, rows: source.source.rows + appended.length },
     table: tableVersionOf(source),

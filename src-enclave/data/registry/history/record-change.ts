@@ -4,7 +4,7 @@
 import { Failure } from '../../../common/base/failure.ts';
 import { keyIdOf, keyWithId, plainContent, sealedContent, unsealInPlace } from '../../../common/base/sealed-bytes.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
+import { type AuditEvent, auditName } from '../../../common/schemas/datasets/audit-event.ts';
 import { readAttachment } from '../../../security/ledger/attachments.ts';
 import type { AuditChain } from '../../../security/ledger/audit-chain.ts';
 import { newerChain, type AuditEntry } from '../../../security/ledger/read-chain.ts';
@@ -12,6 +12,7 @@ import type { Vault } from '../../../security/storage/vault.ts';
 import type { Signer } from '../certificates.ts';
 import { applyChange, changeSchema, type Change } from './changes.ts';
 import { lastingEntryOf, storeEntry, type LastingEntry } from './stored-history.ts';
+import { productVersion } from '../../../common/base/assets.ts';
 
 export type ChangeLog = Signer & Pick<AuditChain, 'append' | 'attach'>;
 type Stores = { readonly vault: Vault; readonly log: ChangeLog };
@@ -48,7 +49,9 @@ async function appendWith({ vault, log }: Stores, event: AuditEvent, change: Cha
   // A change that cannot be read back would block the log, so it is validated first.
   const plain = plainContent([Buffer.from(JSON.stringify(changeSchema.parse(change)))]);
   const attachment = await log.attach(Buffer.concat([...sealedContent(keyOf(vault), event.action, plain)]));
-  return await log.append({ ...event, hashes: { ...event.hashes, attachment } });
+  // The entry names the release whose format the attachment has.
+  const ids = { ...event.ids, release: auditName(productVersion()) };
+  return await log.append({ ...event, ids, hashes: { ...event.hashes, attachment } });
 }
 
 /**

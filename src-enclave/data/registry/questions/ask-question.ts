@@ -24,6 +24,7 @@ import type { DatasetTable, JoinedRow } from '../table/dataset-table.ts';
 import { writeEditedContent } from '../table/edited-content.ts';
 import { columnValues } from './column-values.ts';
 import { originOf } from './other-questions.ts';
+import { creationAt } from '../card-facts.ts';
 
 type Task = Pick<DatasetCard, 'task' | 'labels' | 'toLabel' | 'form' | 'declaredForm'>;
 
@@ -159,7 +160,7 @@ export async function askQuestion(
     dataset: recordId(slugOf(title).slice(0, 56) || 'question', known),
     title,
     description: '',
-    createdAtMs: atMs,
+    ...creationAt(atMs),
     columns: [...names].map((name) => ({ name, use: choices.fields.columns[name] ?? 'leave-out' })),
     identifiers: { ...source.identifiers, valuesRemoved: task.form && 0 },
     rows: { train: 0, validation: 0, test: 0 },

@@ -15,6 +15,7 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { keepForms } from '../reviewed-forms.ts';
 import { keepLabels, registerVersion } from '../labelled-versions.ts';
 import { writeEditedContent } from './edited-content.ts';
+import { creationAt } from '../card-facts.ts';
 
 /** Saves the corrections of a dataset that came with its labels, spans or responses. Every row keeps its position. */
 async function keepCorrections(data: HospitalData, dataset: string, atMs: number): Promise<DatasetCard> {
@@ -35,7 +36,7 @@ async function keepCorrections(data: HospitalData, dataset: string, atMs: number
     ...tally.describe(people ?? 0, lengths, source.labels),
     ...(await writeEditedContent(vault.content, source, edits)),
     version: datasets.nextVersion(dataset),
-    createdAtMs: atMs,
+    ...creationAt(atMs),
     table: tableVersionOf(source),
     reviewed: { of: importedVersionOf(source), forms: given.size, sha256: labelsSha256(given, store.outcomes()) },
   };
