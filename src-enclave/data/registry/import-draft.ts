@@ -166,6 +166,14 @@ function missing(): Failure {
   return failureFor('import-missing', 'importMissing');
 }
 
+/** Returns the draft without what was learned from reading its source. */
+export const unread = (draft: Draft): Draft => ({
+  ...draft,
+  stagedBy: null,
+  splitBy: null,
+  facts: { ...draft.facts, consent: undefined, reading: null, sample: null, singly: {}, split: null, training: null },
+});
+
 /** Returns a hash of all answers that determine the staged rows. */
 export function stagingHash({ answers }: Draft): string {
   const { task, fields, minimise, identifiers } = answers;

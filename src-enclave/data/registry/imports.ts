@@ -1,5 +1,5 @@
 // Turns a file into a registered dataset step by step: it stores the answers, does the work that the next step needs, and finally signs.
-// The steps and their rules are in common/schemas/datasets/import-steps.ts, and register-import.ts stores the signed dataset.
+// The steps and their rules are in common/schemas/datasets/import-steps.ts, and sign-import.ts stores the signed dataset.
 
 import { basename } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
@@ -39,10 +39,10 @@ import type {
 import { redcapIdNote } from '../../common/schemas/datasets/redcap-keys.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import { expectKnownClasses, plausibilityCheckOf, roleOf, viewOf } from './import-answers.ts';
-import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
+import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft, unread } from './import-draft.ts';
 import type { BeginControls, ImportsOptions, WorkControls } from './import-context.ts';
 import { missedWords } from './questions/missed-words.ts';
-import { registerImport } from './register-import.ts';
+import { registeredFrom, signImport } from './sign-import.ts';
 import { sourceFacts } from './source-facts.ts';
 import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
@@ -50,25 +50,12 @@ import { earlierSets } from './versions/earlier-sets.ts';
 import { laterLetters } from './versions/later-letters.ts';
 import { erasedLetterTest } from './erasure/erased-letters.ts';
 import { nullIfUnreadable } from './row-marks.ts';
-import { hasOutdatedRevisions, revisedReading } from './additions/import-revisions.ts';
+import { revisedReading } from './additions/import-revisions.ts';
 import { isStricterBasis, previewConsent, readWithConsent } from './consent-sources/import-consent.ts';
-import { isOutdated, requestOf } from './consent-sources/pending-consent.ts';
 import { awaitsSteward } from '../../common/schemas/datasets/consent-reading.ts';
 
 /** The part of the reading time that finding the decisions usually takes. */
 const scanShare = 0.1;
-
-const unread = (draft: Draft): Draft => ({
-  ...draft,
-  stagedBy: null,
-  splitBy: null,
-  facts: { ...draft.facts, consent: undefined, reading: null, sample: null, singly: {}, split: null, training: null },
-});
-
-function expectComplete(draft: Draft): void {
-  const open = importProblems(draft).find(({ isBlocking }) => isBlocking);
-  if (open !== undefined) throw failureFor('option-invalid', 'stepIncomplete', { step: open.step, code: open.code });
-}
 
 export class Imports {
   readonly #options: ImportsOptions;
@@ -183,7 +170,7 @@ export class Imports {
   async takeFreeName(id: string, reserved: readonly string[] = []): Promise<ImportView> {
     const draft = await this.#drafts.read(id);
     const { task } = draft.answers;
-    if (task === undefined || this.#registeredFrom(draft) !== null) return viewOf(draft);
+    if (task === undefined || registeredFrom(this.#registry, draft) !== null) return viewOf(draft);
     const free = withFreeName(task, new Set([...this.#registry.names(), ...reserved]));
     return free === task ? viewOf(draft) : await this.answer(id, 'task', free);
   }
@@ -316,25 +303,6 @@ export class Imports {
     return `${dataset} ${this.#registry.nextVersion(dataset)} ${this.#registry.revision(dataset)}`;
   }
 
-  async #pendingConsent(draft: Draft) {
-    const staged = this.#drafts.staged(draft);
-    const pending = await this.#drafts.readConsent(draft);
-    return pending && { pending, request: requestOf(this.#options.registry, draft, pending, staged) };
-  }
-
-  /** Discards the staged rows if patients have refused or consented, or letters were revised, since they were read. */
-  async #dropIfOutdated(draft: Draft): Promise<void> {
-    if (draft.stagedBy === null) return;
-    const { registry, nowMs } = this.#options;
-    const found = await this.#pendingConsent(draft);
-    if (
-      found === null ||
-      hasOutdatedRevisions(registry, draft) ||
-      (await isOutdated(registry, draft, found.pending, found.request, nowMs()))
-    )
-      await this.#drafts.write(unread(draft));
-  }
-
   #rows(draft: Draft) {
     const { path, key } = this.#drafts.staged(draft);
     return readStaging(path, key);
@@ -455,31 +423,16 @@ export class Imports {
    * @throws Failure option-invalid, naming the first incomplete step. Nothing is registered in that case.
    */
   async sign(id: string, controls: WorkControls = {}): Promise<DatasetCard> {
-    const registered = this.#registeredFrom(await this.#drafts.read(id));
-    if (registered !== null) {
-      await this.#drafts.remove(id);
-      return registered;
-    }
-    await this.#dropIfOutdated(await this.#drafts.read(id));
-    await this.work(id, controls);
-    let draft = await this.#drafts.read(id);
-    expectComplete(draft);
-    const last = this.#planned?.id === id && this.#planned.splitBy === draft.splitBy ? this.#planned : null;
-    const arrangement = last?.state === this.#stateOf(draft) ? last.arrangement : await this.#plan(draft, controls);
-    draft = await this.#drafts.read(id);
-    // A file may have been added since the steward saw the split.
-    expectComplete(draft);
-    const consent = expectDefined(await this.#pendingConsent(draft), 'pending consent');
-    const rows = { staged: this.#drafts.staged(draft), decisions: await this.#decisions(draft), arrangement };
-    const card = await registerImport(this.#options, this.#drafts, { draft, ...rows, ...consent }, controls);
-    await this.#drafts.remove(id);
+    const card = await signImport(this.#options, this.#drafts, id, {
+      controls,
+      work: async () => await this.work(id, controls),
+      arrangementOf: async (draft) => {
+        const last = this.#planned?.id === id && this.#planned.splitBy === draft.splitBy ? this.#planned : null;
+        return last?.state === this.#stateOf(draft) ? last.arrangement : await this.#plan(draft, controls);
+      },
+      decisionsOf: async (draft) => await this.#decisions(draft),
+    });
     this.#planned = null;
     return card;
-  }
-
-  /** Returns the card of an import that was registered but whose draft remains because the program ended in between, or else null. */
-  #registeredFrom({ answers, signedAtMs }: Draft): DatasetCard | null {
-    const versions = signedAtMs === undefined ? [] : this.#registry.versionsOf(answers.task?.dataset ?? '');
-    return versions.find(({ card }) => card.createdAtMs === signedAtMs)?.card ?? null;
   }
 }
