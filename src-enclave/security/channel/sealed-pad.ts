@@ -1,7 +1,6 @@
 // The server's side of a study's pad book: one read-only file, encrypted under a key that only the hospital's side holds. The server's
 // operator can therefore neither read nor change a pad. docs/reference/pad-format.md describes the file.
 
-import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { z } from 'zod';
 import { asFailure, translatable } from '../../common/base/failure.ts';
@@ -12,13 +11,13 @@ import { writeAll } from '../../common/base/write-all.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import { bookSchema, journalledMarks, ownerSchema, usualSizes, type OpenPad } from './pad-book.ts';
 import { PadMarks, type PadSizes } from './pad-marks.ts';
+import { numberedNonce, seal, tagBytes, unseal } from '../../common/base/aes-gcm.ts';
 
 export const sealedPadSuffix = '.cloister-pad';
 
 const magic = Buffer.from('CLPAD001', 'latin1');
 /** The header is the magic number, JSON that is padded with spaces, and a tag. */
 const headerBytes = 512;
-const tagBytes = 16;
 export const sealedPieceBytes = 1 << 16;
 /** How long a connection waits for the same hospital's previous one to close the book. */
 const closingMs = 5000;
@@ -30,33 +29,9 @@ export type SealedHeader = z.infer<typeof headerSchema>;
 export type FileRange = { readonly path: string; readonly start: number; readonly size: number };
 
 /** The header has the number 0, and the pieces count from 1. A key belongs to one book, so no nonce repeats. */
-function nonceOf(number: number): Buffer {
-  const nonce = Buffer.alloc(12);
-  nonce.writeUInt32BE(number, 8);
-  return nonce;
-}
+const headerNonce = numberedNonce(0);
+const nonceOfPiece = (piece: number): Buffer => numberedNonce(1 + piece);
 
-function seal(key: Uint8Array, number: number, plain: Uint8Array, associated: Uint8Array): Buffer {
-  const cipher = createCipheriv('aes-256-gcm', key, nonceOf(number)).setAAD(associated);
-  return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
-}
-
-/** Returns null unless the bytes were sealed with this key, number and associated data. */
-function unseal(key: Uint8Array, number: number, sealed: Uint8Array, associated: Uint8Array): Buffer | null {
-  try {
-    const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(number), { authTagLength: tagBytes });
-    const plain = decipher
-      .setAAD(associated)
-      .setAuthTag(sealed.subarray(-tagBytes))
-      .update(sealed.subarray(0, -tagBytes));
-    decipher.final();
-    return plain;
-  } catch {
-    return null;
-  }
-}
-
-const nothing = new Uint8Array();
 const startOfPiece = (piece: number): number => headerBytes + piece * (sealedPieceBytes + tagBytes);
 export const sealedFileBytes = (halfBytes: number): number =>
   headerBytes + 2 * halfBytes + tagBytes * Math.ceil((2 * halfBytes) / sealedPieceBytes);
@@ -65,7 +40,7 @@ export const sealedFileBytes = (halfBytes: number): number =>
 export async function writeSealedPieces(file: FileHandle, key: Uint8Array, pad: Uint8Array, at: number): Promise<void> {
   const first = at / sealedPieceBytes;
   const pieces = Array.from({ length: Math.ceil(pad.length / sealedPieceBytes) }, (_, piece) =>
-    seal(key, 1 + first + piece, pad.subarray(piece * sealedPieceBytes, (piece + 1) * sealedPieceBytes), nothing),
+    seal(key, nonceOfPiece(first + piece), pad.subarray(piece * sealedPieceBytes, (piece + 1) * sealedPieceBytes)),
   );
   await writeAll(file, Buffer.concat(pieces), startOfPiece(first));
 }
@@ -73,7 +48,7 @@ export async function writeSealedPieces(file: FileHandle, key: Uint8Array, pad: 
 export async function writeSealedHeader(file: FileHandle, key: Uint8Array, header: SealedHeader): Promise<void> {
   const text = Buffer.alloc(headerBytes - tagBytes, ' ');
   text.set(Buffer.concat([magic, Buffer.from(JSON.stringify(header))]));
-  await writeAll(file, Buffer.concat([text, seal(key, 0, nothing, text)]), 0);
+  await writeAll(file, Buffer.concat([text, seal(key, headerNonce, new Uint8Array(), text)]), 0);
 }
 
 function headerIn(bytes: Buffer): SealedHeader | null {
@@ -93,7 +68,7 @@ async function readPad(file: FileHandle, range: FileRange, key: Uint8Array, at: 
     const piece = Math.floor((at + done) / sealedPieceBytes);
     const wanted = Math.min(sealed.length, range.size - startOfPiece(piece));
     const { bytesRead } = await file.read(sealed, 0, wanted, range.start + startOfPiece(piece));
-    const plain = unseal(key, 1 + piece, sealed.subarray(0, bytesRead), nothing);
+    const plain = unseal(key, nonceOfPiece(piece), sealed.subarray(0, bytesRead));
     expectPeer(plain !== null, 'pad-damaged');
     done += plain.copy(pad, done, (at + done) % sealedPieceBytes);
     plain.fill(0);
@@ -116,7 +91,7 @@ export async function openSealedPad(
   sizes: Omit<PadSizes, 'half'> = usualSizes,
 ): Promise<OpenPad> {
   const bytes = readAt(range.path, range.start, headerBytes);
-  const isGenuine = unseal(key, 0, bytes.subarray(-tagBytes), bytes.subarray(0, -tagBytes)) !== null;
+  const isGenuine = unseal(key, headerNonce, bytes.subarray(-tagBytes), bytes.subarray(0, -tagBytes)) !== null;
   const { id, halfBytes } = expected;
   if (
     !isGenuine ||

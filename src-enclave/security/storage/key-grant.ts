@@ -2,22 +2,15 @@
 // (RFC 7748), and the sender encrypts with AES-256-GCM under a key that HKDF-SHA256 derives from the shared secret and both public keys.
 // The receiver is not authenticated, because the forwarding process started both ends and could just as well start a receiver of its own.
 
-import {
-  createCipheriv,
-  createDecipheriv,
-  createPublicKey,
-  diffieHellman,
-  generateKeyPairSync,
-  hkdfSync,
-  type KeyObject,
-} from 'node:crypto';
+import { createPublicKey, diffieHellman, generateKeyPairSync, hkdfSync, type KeyObject } from 'node:crypto';
 import type { Failure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { seal, unseal } from '../../common/base/aes-gcm.ts';
+import { expectDefined } from '../../common/base/expect.ts';
 
 /** The DER prefix that precedes the 32 key bytes in an X25519 SubjectPublicKeyInfo (RFC 8410). */
 const keyPrefix = Buffer.from('302a300506032b656e032100', 'hex');
 const publicBytes = 32;
-const tagBytes = 16;
 /** A constant nonce is safe because each key encrypts only one message. */
 const nonce = Buffer.alloc(12);
 
@@ -41,12 +34,10 @@ export function openGrantRequest(): GrantRequest {
       try {
         const giver = bytes.subarray(0, publicBytes);
         const shared = diffieHellman({ privateKey, publicKey: keyOfRaw(giver) });
-        const decipher = createDecipheriv('aes-256-gcm', sealingKey(shared, giver, own), nonce, {
-          authTagLength: tagBytes,
-        });
-        decipher.setAuthTag(bytes.subarray(bytes.length - tagBytes));
-        const body = bytes.subarray(publicBytes, bytes.length - tagBytes);
-        return Buffer.concat([decipher.update(body), decipher.final()]);
+        return expectDefined(
+          unseal(sealingKey(shared, giver, own), nonce, bytes.subarray(publicBytes)),
+          'genuine grant',
+        );
       } catch (error) {
         throw invalid(error);
       }
@@ -69,8 +60,7 @@ export function sealGrant(publicKey: string, content: Uint8Array): string {
   } catch (error) {
     throw invalid(error);
   }
-  const cipher = createCipheriv('aes-256-gcm', sealingKey(shared, giver, receiver), nonce);
-  return Buffer.concat([giver, cipher.update(content), cipher.final(), cipher.getAuthTag()]).toString('base64');
+  return Buffer.concat([giver, seal(sealingKey(shared, giver, receiver), nonce, content)]).toString('base64');
 }
 
 /** Answers a request with a JSON value. @throws Failure message-invalid. */

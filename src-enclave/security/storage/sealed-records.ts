@@ -2,7 +2,7 @@
 // given key and a random salt, with each record's number as its nonce. An encrypted header holds the record sizes and metadata. A modified
 // or moved record is rejected, but the file's size is not hidden.
 
-import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
+import { createHmac, randomBytes } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
@@ -10,11 +10,11 @@ import type { Failure } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { sharedFailure } from '../../common/i18n/shared-failure.ts';
 import { fileKeyOf } from './sealed-stream.ts';
+import { numberedNonce, seal, tagBytes, unseal } from '../../common/base/aes-gcm.ts';
 
 const magic = Buffer.from('CLRECS01', 'latin1');
 const saltBytes = 32;
 const fixedBytes = magic.length + saltBytes + 4;
-const tagBytes = 16;
 const maxHeadBytes = 1 << 24;
 const headSchema = z.strictObject({ sizes: z.array(z.int().nonnegative()), about: z.unknown() });
 
@@ -26,29 +26,14 @@ export type SealedRecords = {
   readonly read: (index: number) => Promise<Buffer>;
 };
 
-function nonceOf(index: number): Buffer {
-  const nonce = Buffer.alloc(12);
-  nonce.writeUIntBE(index, 6, 6);
-  return nonce;
+function openRecord(key: Uint8Array, index: number, sealed: Uint8Array): Buffer {
+  const plain = unseal(key, numberedNonce(index), sealed);
+  if (plain === null) throw damaged();
+  return plain;
 }
 
-function seal(key: Uint8Array, index: number, plain: Uint8Array): Buffer {
-  const cipher = createCipheriv('aes-256-gcm', key, nonceOf(index));
-  return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
-}
-
-function unseal(key: Uint8Array, index: number, sealed: Uint8Array): Buffer {
-  try {
-    const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(index), { authTagLength: tagBytes });
-    decipher.setAuthTag(sealed.subarray(sealed.length - tagBytes));
-    return Buffer.concat([decipher.update(sealed.subarray(0, sealed.length - tagBytes)), decipher.final()]);
-  } catch (error) {
-    throw damaged({ cause: error });
-  }
-}
-
-function damaged(options?: ErrorOptions): Failure {
-  return sharedFailure('dataset-damaged', 'sealedRecordsDamaged', {}, options);
+function damaged(): Failure {
+  return sharedFailure('dataset-damaged', 'sealedRecordsDamaged');
 }
 
 /**
@@ -58,7 +43,11 @@ function damaged(options?: ErrorOptions): Failure {
 export function sealRecords(key: Uint8Array, about: unknown, records: readonly Uint8Array[]): Uint8Array {
   const salt = randomBytes(saltBytes);
   const fileKey = fileKeyOf(key, salt);
-  const head = seal(fileKey, 0, Buffer.from(JSON.stringify({ sizes: records.map(({ length }) => length), about })));
+  const head = seal(
+    fileKey,
+    numberedNonce(0),
+    Buffer.from(JSON.stringify({ sizes: records.map(({ length }) => length), about })),
+  );
   const length = Buffer.alloc(4);
   length.writeUInt32BE(head.length);
   return Buffer.concat([
@@ -66,7 +55,7 @@ export function sealRecords(key: Uint8Array, about: unknown, records: readonly U
     salt,
     length,
     head,
-    ...records.map((record, index) => seal(fileKey, index + 1, record)),
+    ...records.map((record, index) => seal(fileKey, numberedNonce(index + 1), record)),
   ]);
 }
 
@@ -88,7 +77,9 @@ async function openWith(readAt: ReadAt, key: Uint8Array): Promise<SealedRecords>
   const fileKey = fileKeyOf(key, fixed.subarray(magic.length, magic.length + saltBytes));
   const headBytes = fixed.readUInt32BE(fixedBytes - 4);
   if (headBytes < tagBytes || headBytes > maxHeadBytes) throw damaged();
-  const { sizes, about } = headSchema.parse(parseJsonBytes(unseal(fileKey, 0, await readAt(fixedBytes, headBytes))));
+  const { sizes, about } = headSchema.parse(
+    parseJsonBytes(openRecord(fileKey, 0, await readAt(fixedBytes, headBytes))),
+  );
   const starts: number[] = [];
   let position = fixedBytes + headBytes;
   for (const size of sizes) {
@@ -100,7 +91,7 @@ async function openWith(readAt: ReadAt, key: Uint8Array): Promise<SealedRecords>
     count: sizes.length,
     read: async (index) => {
       const size = expectDefined(sizes[index], `record ${index}`);
-      return unseal(fileKey, index + 1, await readAt(expectDefined(starts[index], 'start'), size + tagBytes));
+      return openRecord(fileKey, index + 1, await readAt(expectDefined(starts[index], 'start'), size + tagBytes));
     },
   };
 }

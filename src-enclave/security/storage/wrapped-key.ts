@@ -1,10 +1,11 @@
 // Wraps a 32-byte key with AES-256-GCM, under a key that is derived from a passphrase or held in the operating system's keystore. The
 // stored data's key and a study office's key are protected in this way.
 
-import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto';
+import { randomBytes, scrypt } from 'node:crypto';
 import { z } from 'zod';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Keystore } from './keystore.ts';
+import { seal, unseal } from '../../common/base/aes-gcm.ts';
 
 /** The scrypt parameters, which take 128 MiB and about half a second (RFC 7914; OWASP's values for interactive use). */
 const scryptCost = { N: 131_072, r: 8, p: 1 } as const;
@@ -94,19 +95,10 @@ async function derive(passphrase: string, salt: Uint8Array, { N, r, p }: Cost): 
 
 export function sealedWith(key: Uint8Array, wrapping: Uint8Array): SealedKey {
   const nonce = randomBytes(12);
-  const cipher = createCipheriv('aes-256-gcm', wrapping, nonce);
-  const sealed = Buffer.concat([cipher.update(key), cipher.final(), cipher.getAuthTag()]);
-  return { nonce: nonce.toString('base64'), sealed: sealed.toString('base64') };
+  return { nonce: nonce.toString('base64'), sealed: seal(wrapping, nonce, key).toString('base64') };
 }
 
 /** Returns null if the key was sealed with another one, or is damaged. */
 export function unsealed({ nonce, sealed }: SealedKey, wrapping: Uint8Array): Buffer | null {
-  const bytes = Buffer.from(sealed, 'base64');
-  try {
-    const decipher = createDecipheriv('aes-256-gcm', wrapping, Buffer.from(nonce, 'base64'), { authTagLength: 16 });
-    decipher.setAuthTag(bytes.subarray(-16));
-    return Buffer.concat([decipher.update(bytes.subarray(0, -16)), decipher.final()]);
-  } catch {
-    return null;
-  }
+  return unseal(wrapping, Buffer.from(nonce, 'base64'), Buffer.from(sealed, 'base64'));
 }
