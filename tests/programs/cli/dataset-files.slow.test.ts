@@ -74,6 +74,12 @@ it('removes one letter, and erases those of a withdrawn patient', async () => {
   writeFileSync(join(home, 'keys.txt'), '009\n');
   expect(await erase()).toMatchObject({ code: 'option-invalid' });
   await site.withdraw('009');
+  writeFileSync(join(home, 'keys.txt'), Buffer.from('009\nMüller-7\n', 'latin1'));
+  expect(await erase()).toMatchObject({
+    code: 'data-invalid',
+    message: 'The list has letters outside ASCII, and its encoding is uncertain. Save it as UTF-8.',
+  });
+  writeFileSync(join(home, 'keys.txt'), '009\n');
   expect(await erase()).toMatchObject({ erased: [{ dataset: 'notes' }], kept: [] });
 });
 
