@@ -1,11 +1,13 @@
 // Reviews the rows that the table's filters select, in the table's order.
 
 import { useEffect, useState, type ReactElement } from 'react';
+import { z } from 'zod';
 import {
   noLabelFilter,
   type DatasetCard,
   type DatasetEntry,
   type ReviewSummary,
+  labelFilterSchema,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { toasts } from '../../components/toast.tsx';
@@ -15,7 +17,6 @@ import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Unread } from '../frame/unread.tsx';
 import { usePrediction } from '../models/use-prediction.ts';
-import { reloadedReview, savedReview } from './reloaded-query.ts';
 import { ReviewView } from './review-view.tsx';
 import { useReviewStore, type TableQuery } from './review-store.ts';
 import { ReviewerField } from './reviewer-field.tsx';
@@ -23,6 +24,32 @@ import { useTableLetter } from './table-letter.ts';
 import { useRowQueue } from './use-row-queue.ts';
 
 type Start = { readonly query: TableQuery; readonly firstRow: number | null };
+
+/**
+ * A review survives a reload, because its filter and its current row are kept in the entry of the browser's history. The browser may write
+ * that to the disk, so it never holds the search, which may be a patient's ID.
+ */
+const savedSchema = z.object({
+  version: z.int().optional(),
+  filter: labelFilterSchema,
+  hadSearch: z.boolean(),
+  row: z.int().nullable(),
+});
+
+const savedReview = ({ version, filter }: TableQuery, row: number | null): z.infer<typeof savedSchema> => ({
+  version,
+  filter: { ...filter, search: '' },
+  hadSearch: filter.search !== '',
+  row,
+});
+
+/** Returns the review that `savedReview` describes, `search-lost` if its rows cannot be selected again, and null for any other state. */
+function reloadedReview(dataset: string, state: unknown) {
+  const saved = savedSchema.safeParse(state).data;
+  if (saved === undefined) return null;
+  const { version, filter, hadSearch, row } = saved;
+  return hadSearch ? 'search-lost' : { query: { dataset, version, filter, page: 0 }, firstRow: row };
+}
 
 /** Returns null after a reload that has lost the review's search. */
 function startOf(dataset: string): Start | null {

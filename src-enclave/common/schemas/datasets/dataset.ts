@@ -111,7 +111,7 @@ export const signatureSchema = z.strictObject({
 export const identifyingIdsSchema = z.strictObject({ class: z.string(), rows: count });
 export type IdentifyingIds = z.infer<typeof identifyingIdsSchema>;
 
-/** The part of an identifiers check that may be stored. `registry/identifier-report.ts` produces it. */
+/** The part of an identifiers check that may be stored. `registry/import-card.ts` produces it. */
 const identifierReportSchema = z.strictObject({
   version: z.string(),
   texts: count,

@@ -84,9 +84,9 @@ export async function removalsOf(
     versions.add(card.version);
   }
   const removals = [...byTable.values()];
-  for (const { card, state } of store.datasets.versionsOf(table.dataset)) {
+  for (const card of store.datasets.storedCards(table.dataset)) {
     const isReached = versions.has(card.labelled?.of) || (reach === 'dataset' && card.version < table.version);
-    if (state === 'removed' || versions.has(card.version) || !isReached) continue;
+    if (versions.has(card.version) || !isReached) continue;
     removals.push({ card, rows: (await lettersIn(store, card)).flatMap((one, row) => (leaving.has(one) ? row : [])) });
   }
   return removals;

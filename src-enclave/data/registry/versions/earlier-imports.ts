@@ -15,8 +15,8 @@ export type Store = { readonly vault: Pick<Vault, 'database'>; readonly datasets
 /** Returns the version that holds the table of each import that has not been erased, newest first. */
 export function tableVersions({ datasets }: Store, dataset: string): DatasetCard[] {
   const byImport = new Map<number, DatasetCard>();
-  for (const { card, state } of datasets.versionsOf(dataset))
-    if (state !== 'removed' && card.labelled === undefined) byImport.set(importedVersionOf(card), card);
+  for (const card of datasets.storedCards(dataset))
+    if (card.labelled === undefined) byImport.set(importedVersionOf(card), card);
   return [...byImport.values()].toReversed();
 }
 
@@ -44,9 +44,8 @@ export const patientColumnOf = ({ columns }: DatasetCard): string | undefined =>
 export async function expectWithdrawalsApply({ vault, datasets }: Store, card: DatasetCard): Promise<void> {
   const gate = datasets.consent.gateOf(card.dataset);
   if (gate.isEmpty) return;
-  for (const { card: later, state } of datasets.versionsOf(card.dataset)) {
-    if (state === 'removed' || later.version <= card.version || patientColumnOf(later) === patientColumnOf(card))
-      continue;
+  for (const later of datasets.storedCards(card.dataset)) {
+    if (later.version <= card.version || patientColumnOf(later) === patientColumnOf(card)) continue;
     const patients = [...(await datasets.marks.of(later)), ...unstoredPatients(vault, later)];
     if (patients.some((patient) => !gate.permits(patient)))
       throw failureFor('not-permitted', 'withdrawnUnknown', { version: card.version, title: card.title });
