@@ -3,7 +3,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { withdraw } from '../../src-enclave/data/registry/withdrawal.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, type CliEnd } from '../support/cli-process.ts';
@@ -11,6 +10,7 @@ import { letter, letterFile, letters } from '../support/growing-dataset.ts';
 import { importFile, openStewardData, questionAnswers, writePassphrase } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { withdraw } from '../support/withdraw.ts';
 
 cacheAssertions();
 

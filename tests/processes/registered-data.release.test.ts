@@ -8,13 +8,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { HospitalData } from '../../src-enclave/data/registry/hospital-data.ts';
-import { withdraw } from '../../src-enclave/data/registry/withdrawal.ts';
 import { shortRows } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf, runCli, type CliOptions } from '../support/cli-process.ts';
 import { openStewardData, pilotApproval, pilotStudy, questionAnswers, writePassphrase } from '../support/steward.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { builtProgram } from '../support/built-programs.ts';
+import { withdraw } from '../support/withdraw.ts';
 
 /** Words that must be nowhere but in the file itself and in sealed data. */
 const canaries = ['CANARYKEY', 'canarytext'];

@@ -3,7 +3,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { noteOf } from './model-reader.ts';
-import { withdraw } from '../../src-enclave/data/registry/withdrawal.ts';
 import { DatasetTable, type JoinedRow } from '../../src-enclave/data/registry/table/dataset-table.ts';
 import {
   type ImportAnswer,
@@ -17,6 +16,7 @@ import { openGranted } from '../../src-enclave/programs/hospital/data-questions.
 import { serviceIn } from './label-service.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 import { toLabelSchema } from '../../src-enclave/common/schemas/datasets/labelling.ts';
+import { withdraw } from './withdraw.ts';
 
 export type Letter = Readonly<Record<string, string>>;
 

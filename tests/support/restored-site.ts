@@ -9,7 +9,6 @@ import { makeBackup, restoreBackup } from '../../src-enclave/data/registry/backu
 import { datasetAccess } from '../../src-enclave/data/registry/dataset-access.ts';
 import { settleWithdrawal } from '../../src-enclave/data/registry/history/missing-withdrawals.ts';
 import { openHospitalData, type HospitalData } from '../../src-enclave/data/registry/hospital-data.ts';
-import { withdraw, type WithdrawalRequest } from '../../src-enclave/data/registry/withdrawal.ts';
 import { openAuditLog } from '../../src-enclave/security/ledger/audit-log.ts';
 import { releaseClosedDatabases } from '../../src-enclave/security/storage/closed-databases.ts';
 import { noKeystore } from '../../src-enclave/security/storage/keystore.ts';
@@ -17,6 +16,7 @@ import { openVault } from '../../src-enclave/security/storage/vault.ts';
 import { letterFile } from './growing-dataset.ts';
 import { importFile, openStewardData, passphrase, pilotApproval, pilotStudy, questionAnswers } from './steward.ts';
 import { temporaryFolder } from './temporary-folder.ts';
+import { withdraw, type WithdrawalRequest } from './withdraw.ts';
 
 /** Each patient has one letter, which begins with the same word as their ID. */
 export const patients =

@@ -5,15 +5,12 @@ import type { WithdrawalEffect } from '../../common/schemas/datasets/data-view.t
 import { effectOnRuns, type Registry } from './affected-runs.ts';
 import { rowsOf } from './card-facts.ts';
 
-type WholeRequest = { readonly scope: 'dataset'; readonly dataset: string } | { readonly scope: 'hospital' };
-
 export type WithdrawalRequest =
-  /** `keys` are person keys as the hospital writes them. A null `dataset` means all datasets, including future ones. */
-  | { readonly scope: 'person' | 'list'; readonly keys: readonly string[]; readonly dataset: string | null }
-  | WholeRequest;
+  | { readonly scope: 'dataset'; readonly dataset: string }
+  | { readonly scope: 'hospital' };
 
 /** @throws Failure dataset-missing. */
-export async function planErasure(request: WholeRequest, registry: Registry) {
+export async function planErasure(request: WithdrawalRequest, registry: Registry) {
   const { datasets } = registry;
   const names = request.scope === 'hospital' ? datasets.names() : [request.dataset];
   const newest = names.map((name) => datasets.version(name, null)).filter(({ state }) => state !== 'removed');

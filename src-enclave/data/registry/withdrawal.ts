@@ -1,5 +1,5 @@
-// Withdraws people, a dataset or the whole hospital. Their rows are no longer loaded, but models keep what they have already learned, and
-// the certificate says so. The people are recorded only as keyed hashes and are never disclosed.
+// Withdraws a dataset or the whole hospital, and reissues and verifies certificates. Withdrawn rows are no longer loaded, but models keep
+// what they have already learned, and the certificate says so.
 
 import { orFail } from '../../common/base/failure.ts';
 import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
@@ -15,11 +15,8 @@ import {
 } from '../../common/schemas/datasets/records.ts';
 import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import type { Vault } from '../../security/storage/vault.ts';
-import { expectDefined } from '../../common/base/expect.ts';
 import { carryOutWithdrawal, certify, type WithdrawalOptions } from './carry-out-withdrawal.ts';
 import { listCertificates, statementOf } from './certificates.ts';
-import { commitLocked } from './consent/commit-change.ts';
-import { stewardRequest } from './consent/steward-request.ts';
 import { prepareErasure } from './erase-dataset.ts';
 import { planErasure, type WithdrawalRequest } from './withdrawal-effect.ts';
 
@@ -27,15 +24,10 @@ export { listCertificates } from './certificates.ts';
 export type { WithdrawalRequest } from './withdrawal-effect.ts';
 
 /**
- * Carries out a withdrawal and issues its certificate.
- * @throws Failure option-invalid (no keys), dataset-missing, or disk-full if it cannot be logged. Nothing is withdrawn in these cases.
+ * Withdraws whole datasets and issues the certificate. Patients are withdrawn through the register (consent/commit-change.ts).
+ * @throws Failure dataset-missing, or disk-full if it cannot be logged. Nothing is withdrawn in these cases.
  */
 export async function withdraw(request: WithdrawalRequest, options: WithdrawalOptions): Promise<Withdrawn> {
-  if ('keys' in request) {
-    const { effect, signed } = await commitLocked(stewardRequest({ ...request, action: 'refuse' }), options);
-    const { unmatched, foundAs, withoutKeys, foundIn, stillIn } = effect;
-    return { unmatched, foundAs, withoutKeys, foundIn, stillIn, signed: expectDefined(signed, 'certificate') };
-  }
   const { names, effect, duties } = await planErasure(request, options);
   const atMs = options.nowMs();
   const change = {

@@ -4,10 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
-import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { withdraw } from '../../support/withdraw.ts';
 
 const nowMs = (): number => Date.now();
 const part = { run: 'study-pilot-ash', folder: null };

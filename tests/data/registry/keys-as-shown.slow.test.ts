@@ -3,12 +3,12 @@
 import { expect, it, onTestFinished } from 'vitest';
 import type { ImportAnswers } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
 import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
-import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { write } from '../readers/reading.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { formattedWorkbook, type Cell } from '../../support/formatted-workbook.ts';
 import { importFile, openStewardData, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { withdraw } from '../../support/withdraw.ts';
 
 const header = ['pid', 'chq', 'faq', 'entails'];
 

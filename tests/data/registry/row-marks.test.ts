@@ -9,10 +9,10 @@ import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access
 import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
 import type { HospitalData } from '../../../src-enclave/data/registry/hospital-data.ts';
 import { relatedIn } from '../../../src-enclave/data/registry/same-people.ts';
-import { withdraw, type WithdrawalRequest } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { loadSample } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { withdraw, type WithdrawalRequest } from '../../support/withdraw.ts';
 
 const nowMs = (): number => Date.now();
 const termsHash = 'a'.repeat(64);

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { datasetView, versionViews } from '../../../src-enclave/data/registry/dataset-view.ts';
 import { eraseDataset } from '../../../src-enclave/data/registry/erase-dataset.ts';
-import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { labelLetters } from '../../support/partly-labelled.ts';
 import { patients, Site } from '../../support/restored-site.ts';
 import { openStewardData } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { patientKey } from '../../support/unlabelled-letters.ts';
+import { withdraw } from '../../support/withdraw.ts';
 
 it('leaves withdrawn patients out of the labels, patients and versions, and counts nothing after an erasure', async () => {
   const site = await Site.create();

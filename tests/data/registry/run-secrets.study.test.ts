@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { createDataService } from '../../../src-enclave/programs/desktop/data/data-service.ts';
 import { hasNoiseKey, noiseKeyIn } from '../../../src-enclave/security/privacy/noise-key.ts';
 import type { UseEnd } from '../../../src-enclave/data/registry/dataset-access.ts';
-import type { WithdrawalRequest as Request } from '../../../src-enclave/data/registry/withdrawal.ts';
+import type { WithdrawalRequest as Request } from '../../../src-enclave/common/schemas/datasets/data-view.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { cliHere } from '../../support/cli-here.ts';

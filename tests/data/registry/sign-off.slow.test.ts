@@ -18,7 +18,6 @@ import {
   saveDescription,
 } from '../../../src-enclave/data/registry/labelling-descriptions.ts';
 import { permissionFor, requirePermission, requireLocalUse } from '../../../src-enclave/data/registry/permission.ts';
-import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import {
   importFile,
   maskAll,
@@ -31,6 +30,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { labellingAnswers, patientKey, writeUnlabelledLetters } from '../../support/unlabelled-letters.ts';
 import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
 import { exportTable } from '../../../src-enclave/workflows/runs/table/export-table.ts';
+import { withdraw } from '../../support/withdraw.ts';
 
 const dataset = 'letters';
 const atMs = Date.now();

@@ -5,10 +5,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
-import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { withdraw } from '../../support/withdraw.ts';
 
 it('withdraws a patient whose ID one export writes as 1007 and another as 1007.0', async () => {
   const nowMs = (): number => Date.now();

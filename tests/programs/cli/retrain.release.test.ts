@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { connectedCommands } from '../../../src-enclave/programs/cli/train/connected-commands.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import type { HospitalData } from '../../../src-enclave/data/registry/hospital-data.ts';
-import { certificateOf, verifyCertificate, withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
+import { certificateOf, verifyCertificate } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import {
   importFile,
@@ -19,6 +19,7 @@ import {
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { fakeContext } from './support/fake-context.ts';
+import { withdraw } from '../../support/withdraw.ts';
 
 it('retrains a run without the withdrawn rows, and signs the certificate again', async () => {
   const folder = temporaryFolder();

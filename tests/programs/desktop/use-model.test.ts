@@ -12,7 +12,6 @@ import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access
 import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
 import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
 import { redactEverywhere } from '../../../src-enclave/data/registry/questions/redact-everywhere.ts';
-import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { keepTestRun, permittedStudy } from '../../../src-enclave/workflows/runs/provenance/keep-test-run.ts';
 import { readLineage } from '../../../src-enclave/workflows/runs/provenance/read-lineage.ts';
 import { labelLetters, lettersConsent } from '../../support/partly-labelled.ts';
@@ -20,6 +19,7 @@ import { officeRecord } from '../../support/screens/office-scenarios.ts';
 import { openStewardData } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { patientKey } from '../../support/unlabelled-letters.ts';
+import { withdraw } from '../../support/withdraw.ts';
 
 const nowMs = (): number => Date.now();
 const dataset = 'letters@2';
