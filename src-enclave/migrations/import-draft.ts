@@ -4,7 +4,9 @@ import { existsSync } from 'node:fs';
 import { type Staged, readStaging } from '../data/import/staging.ts';
 import { keptConsentSchema } from '../data/registry/consent-sources/kept-consent.ts';
 import type { PendingConsent } from '../data/registry/consent-sources/pending-schema.ts';
-import type { Draft } from '../data/registry/import-draft.ts';
+import type { ImportFacts } from '../common/schemas/datasets/import-facts.ts';
+
+type Draft = { readonly path: string; readonly facts: ImportFacts };
 
 /** Derives them from the staged rows. Returns null if the source can or must be read again. */
 export async function pendingOfEarlierDraft(draft: Draft, { path, key }: Staged): Promise<PendingConsent | null> {

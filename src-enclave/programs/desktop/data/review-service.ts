@@ -156,7 +156,7 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
       onChanged();
     },
   };
-  const labels: Handlers<EnclaveContract>['labels'] = {
+  const reviewHandlers: Handlers<EnclaveContract>['labels'] = {
     ...changes.handlers,
     summary: (asked) => viewing(asked, ({ table }) => table.summary()),
     page: (asked) => viewing(asked, (current) => current.page(asked.filter, asked.page)),
@@ -206,5 +206,5 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
     },
   };
   const end = async (): Promise<void> => void (await Promise.all([endLabelling(), inTurn(endReviewing)]));
-  return { handlers: { labelling, labels }, end };
+  return { handlers: { labelling, labels: reviewHandlers }, end };
 }
