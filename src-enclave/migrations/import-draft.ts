@@ -8,7 +8,7 @@ import type { ImportFacts } from '../common/schemas/datasets/import-facts.ts';
 
 type Draft = { readonly path: string; readonly facts: ImportFacts };
 
-/** Derives them from the staged rows. Returns null if the source can or must be read again. */
+/** Derives the decisions from the staged rows. Returns null if the source can or must be read again. */
 export async function pendingOfEarlierDraft(draft: Draft, { path, key }: Staged): Promise<PendingConsent | null> {
   if (existsSync(draft.path) || draft.facts.reading?.refusals !== undefined) return null;
   const patients = new Map<string, PendingConsent['patients'][number]>();

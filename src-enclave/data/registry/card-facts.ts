@@ -1,4 +1,4 @@
-// Derives simple facts from a dataset card, or for a new one.
+// Derives simple facts from a dataset card, and supplies those that every new card has.
 
 import { productVersion } from '../../common/base/assets.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';

@@ -20,7 +20,7 @@ import {
 } from './wrapped-key.ts';
 import { asFailure } from '../../common/base/failure.ts';
 
-/** The file has this schema once the key was replaced. A program that knows no former keys refuses it, because it would compute other pseudonyms. */
+/** The file has this schema once the key was replaced, because a program that ignored the former keys would compute other pseudonyms. */
 const withFormerKeys = 2;
 
 const vaultFileSchema = z

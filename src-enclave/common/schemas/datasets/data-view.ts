@@ -162,7 +162,7 @@ export const studyEgressSchema = z.object({
   sent: sealedBytesSchema,
   enclaveTotal: z.int().nonnegative(),
   relayTotal: z.int().nonnegative(),
-  /** The number of bytes received. Null if an older version did not record it. */
+  /** The number of bytes received. Null if it was not recorded. */
   received: z.int().nonnegative().nullable(),
   firstAt: z.string(),
   lastAt: z.string(),

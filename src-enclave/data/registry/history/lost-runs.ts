@@ -1,4 +1,4 @@
-// Finds the runs that only the audit log knows: those on a version that was lost in a restore, and those whose entry has no readable attachment.
+// Finds the runs that only the audit log knows: those on a version that was lost in a restore, and those without a readable attachment.
 
 import type { Stores } from '../stores.ts';
 import { storedEntries } from './stored-history.ts';

@@ -1,5 +1,6 @@
 // Handles the withdrawals and erasures that the audit log records without an attachment, or with one that is lost or has another key. If the
-// stored data lacks one, it was either restored or the action failed. Cloister cannot tell which, so the rows are blocked until a steward decides.
+// stored data lacks one, it was either restored or the action failed. Cloister cannot tell which, so the rows are blocked until a steward
+// decides.
 
 import { z } from 'zod';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
