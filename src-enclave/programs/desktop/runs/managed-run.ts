@@ -3,6 +3,7 @@
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunState, RunSummary } from '../../../common/schemas/results/run-record.ts';
 import { testRunEndOf } from '../../../common/schemas/results/test-run.ts';
+import { areOutdated } from '../../../migrations/app-run.ts';
 import type { RunChoice, RunFiles, StoredRun } from './run-files.ts';
 import { RunFold, type ExpectedRun } from './run-fold.ts';
 
@@ -93,12 +94,10 @@ export async function readFold({ id, stored }: ManagedRun, files: EventFiles, no
   return new RunFold(expectedOf(stored.choice), nowMs, await files.events(id));
 }
 
-/** Rebuilds a run's stored facts from its events, if its last start ended abnormally or an older version stored too little to assess it. */
+/** Rebuilds a run's stored facts from its events, if its last start ended abnormally or they are incomplete. */
 export async function restoreFacts(run: ManagedRun, files: EventFiles, nowMs: number): Promise<void> {
   const { last, starts } = run.stored;
-  const result = last && (last.federated ?? last.test);
-  const isOlder = result?.accuracy !== undefined && result.mostGiven === undefined;
-  if ((last !== null && !isOlder) || starts === 0) return;
+  if ((last !== null && !areOutdated(last)) || starts === 0) return;
   try {
     const { facts } = await readFold(run, files, nowMs);
     if (last === null || (facts.federated ?? facts.test) !== null) run.stored = { ...run.stored, last: facts };

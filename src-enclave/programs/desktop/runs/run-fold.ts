@@ -89,11 +89,10 @@ export class RunFold {
   }
 
   record(summary: RunSummary, now: RunNow | null): RunRecord {
-    const { result, participation } = this.#history;
+    const { result } = this.#history;
     const { plan, confusion, version } = this.#snapshot();
     return {
-      // The summaries that earlier releases stored do not have the stages.
-      summary: { ...summary, ...(participation && { participation }) },
+      summary,
       plan,
       now,
       ...this.#links(now),
