@@ -26,7 +26,7 @@ import type { Transport } from '../../src-enclave/security/channel/transport.ts'
 import { AttestedConnection } from '../../src-enclave/security/channel/attested-connection.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
 import { Participant, type Train } from '../../src-enclave/federation/participants/participant.ts';
-import { inOneProcess, summingOf } from '../../src-enclave/federation/participants/secure-participant.ts';
+import { summingOf } from '../../src-enclave/federation/participants/secure-participant.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { HospitalConnection } from '../../src-enclave/programs/hospital/hospital-connection.ts';
 import { studyFiles } from '../../src-enclave/common/schemas/study/study.ts';
@@ -215,7 +215,7 @@ async function manySites(count: number): Promise<void> {
             transport: taking(transport),
             termsHash: termsHash(terms),
             expectedShapes: shapes,
-            ...summingOf(terms, inOneProcess),
+            ...summingOf(terms, { journal: null, peersSecret: null }),
             train,
           }).run(ended),
       });

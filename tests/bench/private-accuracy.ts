@@ -19,7 +19,7 @@ import type { RunPlan } from '../../src-enclave/common/schemas/results/run-event
 import { samples } from '../../src-enclave/common/schemas/datasets/samples.ts';
 import { samplePath, splitBeside } from '../../src-enclave/workflows/runs/run-data.ts';
 import { train } from '../../src-enclave/workflows/runs/train.ts';
-import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from '../support/simulate-here.ts';
 import { FrozenModel, isLinearProbe } from '../../src-enclave/ml/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
 
@@ -159,7 +159,7 @@ async function run(flags: Readonly<Record<string, string | boolean>>) {
   const [machine, { signal }] = [{ cores: 1, storeRoot: join(scratch, 'models') }, new AbortController()];
   const events =
     'together' in flags
-      ? simulate(parseSimulateOptions(given, machine), signal)
+      ? simulateHere(parseSimulateOptions(given, machine), signal)
       : train(parseTrainOptions(given, machine), signal);
   let plan: RunPlan | undefined;
   for await (const event of events) {

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { parseSimulateOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { sealFolder, deriveFolderKey } from '../../src-enclave/common/base/sealed-folders.ts';
 import { isPlainInRun } from '../../src-enclave/security/storage/plain-files.ts';
-import { createProtocolRounds } from '../../src-enclave/programs/desktop/simulation/protocol-rounds.ts';
+import { createProtocolRounds } from '../../src-enclave/programs/desktop/runs/protocol-rounds.ts';
 import { isSealedFile } from '../../src-enclave/common/base/read-if-exists.ts';
 import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 

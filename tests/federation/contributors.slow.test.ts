@@ -7,11 +7,7 @@ import {
   maskingOf,
   type DistributedDpSgd,
 } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
-import {
-  SecureParticipant,
-  summingOf,
-  inOneProcess,
-} from '../../src-enclave/federation/participants/secure-participant.ts';
+import { SecureParticipant, summingOf } from '../../src-enclave/federation/participants/secure-participant.ts';
 import { planNoise } from '../../src-enclave/security/privacy/plan-noise.ts';
 import { privacyLossEpsilon } from '../../src-enclave/security/privacy/privacy-loss.ts';
 import { minContributors, noiseShare, type SumTerms } from '../../src-enclave/common/schemas/study/contributors.ts';
@@ -59,7 +55,7 @@ async function step(
 /** Takes the named hospitals through a round, until they have sent their masked updates. */
 async function round(terms: SumTerms, parameters: { usual: number | null; mostRows: number }): Promise<void> {
   const parts = named.map((id) => {
-    const { summing } = summingOf(terms, { ...inOneProcess, membership: invited(id) });
+    const { summing } = summingOf(terms, { journal: null, peersSecret: null, membership: invited(id) });
     return new SecureParticipant(expectDefined(summing, 'summing'), { participant: id, planHash });
   });
   for (const part of parts) part.keep(1, adapterOf(0), { adapter: adapterOf(1), examples: 100, loss: 1 });

@@ -4,14 +4,16 @@ import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
-import type { CoordinatorSnapshot } from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
-import { runFederation, type FederationEvent } from '../../src-enclave/federation/local/local-federation.ts';
+import {
+  coordinatorStateSchema,
+  type CoordinatorSnapshot,
+} from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
+import { runFederation, type FederationEvent } from '../support/federation/local-federation.ts';
 import type { Stepping } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
 import type { SteppingPlan } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
 import { FedSgdCoordinator } from '../../src-enclave/federation/coordinators/fedsgd-coordinator.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
-import { decodeRunState, encodeRunState, initialRunState } from '../../src-enclave/workflows/runs/folder/run-state.ts';
 import { deliver, fakeClock, planHash, sentTo, toyAdapter, type FakeClock } from './toy-federation.ts';
 
 const stepping: SteppingPlan = {
@@ -84,11 +86,9 @@ const gradient = (participant: string, step: number, value = 1): Uint8Array => {
   return encodeFrame({ kind: 'gradient', round: 1, step, participant, planHash, examples: 4, loss: 1 }, tensors);
 };
 
-/** As a run's folder has it. */
-function journalled(coordinator: CoordinatorSnapshot): CoordinatorSnapshot {
-  const shared = { round: coordinator.state.round - 1, adapter: coordinator.adapter };
-  const state = { ...initialRunState('0'.repeat(64)), shared, coordinator };
-  return expectDefined(decodeRunState(Buffer.concat(encodeRunState(state))).coordinator, 'coordinator');
+/** Returns a snapshot as it is read back from storage. */
+function journalled({ state, ...tensors }: CoordinatorSnapshot): CoordinatorSnapshot {
+  return { ...structuredClone(tensors), state: coordinatorStateSchema.parse(JSON.parse(JSON.stringify(state))) };
 }
 
 describe('synchronous training (FedSGD)', () => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { systemClock } from '../../src-enclave/common/base/clock.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
 import { FedAvgCoordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
-import { runFederation, type FederationEvent } from '../../src-enclave/federation/local/local-federation.ts';
+import { runFederation, type FederationEvent } from '../support/federation/local-federation.ts';
 import type { Train } from '../../src-enclave/federation/participants/participant.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { fakeClock, planHash, toyAdapter, toyCoordinator, toyTraining } from './toy-federation.ts';

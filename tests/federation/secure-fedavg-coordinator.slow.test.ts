@@ -8,7 +8,7 @@ import { federatedAverage } from '../../src-enclave/ml/aggregation/fedavg.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
 import type { CoordinatorEvent, CoordinatorStep } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
 import { coordinatorStateSchema } from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
-import { runFederation } from '../../src-enclave/federation/local/local-federation.ts';
+import { runFederation } from '../support/federation/local-federation.ts';
 import {
   SecureFedAvgCoordinator,
   type SumCoordinatorOptions,

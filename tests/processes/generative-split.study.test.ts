@@ -16,6 +16,7 @@ import { expectDeltaRoom } from '../../src-enclave/workflows/runs/plan/sent-adap
 import { decodeRunState } from '../../src-enclave/workflows/runs/folder/run-state.ts';
 import { roundsOnProcesses } from '../../src-enclave/workflows/simulation/process-rounds.ts';
 import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from '../support/simulate-here.ts';
 import { folderDigests, recordedEvents } from '../support/cli-runs.ts';
 import { writeEveryTask } from '../support/combinations.ts';
 import { wordsOf } from '../support/command-words.ts';
@@ -92,7 +93,7 @@ it('closes its own engine while the server trains', () => {
 });
 
 it('reports the same evaluations in one process', async () => {
-  for await (const event of simulate(optionsWith({ out: join(folder, 'here') }), new AbortController().signal))
+  for await (const event of simulateHere(optionsWith({ out: join(folder, 'here') }), new AbortController().signal))
     expect(event.kind).toBeDefined();
   expect(evaluationsOf('here').map(({ round }) => round)).toEqual([0, 1, 2, 3, 3]);
   expect(evaluationsOf('here')).toEqual(evaluationsOf('whole'));

@@ -9,7 +9,7 @@ import { privacyLossEpsilon } from '../../src-enclave/security/privacy/privacy-l
 import { resolveRunOptions, simulateSchema } from '../../src-enclave/common/options/run-options.ts';
 import { planSchema, type RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
-import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from '../support/simulate-here.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { fakeContext } from '../programs/cli/support/fake-context.ts';
 import { adapterDigest } from '../support/cli-runs.ts';
@@ -41,7 +41,7 @@ it('takes the DP-SGD steps that ε was planned for under secure aggregation, and
     const surroundings = { cores: 1, storeRoot: join(folder, 'models'), given: [] };
     const options = resolveRunOptions('simulate', simulateSchema.parse({ ...choices, ...place }), surroundings);
     const events: RunEvent[] = [];
-    for await (const event of simulate(options, new AbortController().signal)) {
+    for await (const event of simulateHere(options, new AbortController().signal)) {
       events.push(event);
       if (isEnough(event)) break;
     }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { faultNames } from '../../src-enclave/common/options/fault-options.ts';
 import { simulateSchema, resolveRunOptions } from '../../src-enclave/common/options/run-options.ts';
-import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from '../support/simulate-here.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf, runCli } from '../support/cli-process.ts';
@@ -83,7 +83,7 @@ describe.each([
       storeRoot: join(folder, 'store/models'),
       given: [],
     });
-    for await (const event of simulate(options, new AbortController().signal)) expect(event.kind).toBeDefined();
+    for await (const event of simulateHere(options, new AbortController().signal)) expect(event.kind).toBeDefined();
     expect(adapterDigest(join(folder, 'here'))).toBe(adapterDigest(join(folder, 'calm')));
     // The plan names the data by its path's last part alone, and so is the same too.
     const told = (run: string): Told =>

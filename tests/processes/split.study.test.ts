@@ -25,7 +25,7 @@ import { prepareRun } from '../../src-enclave/workflows/runs/prepare-run.ts';
 import { OrderedTurns } from '../../src-enclave/workflows/simulation/ordered-turns.ts';
 import { ChildProcesses } from '../../src-enclave/workflows/simulation/child-processes.ts';
 import { ProcessFederation, type FaultHooks } from '../../src-enclave/workflows/simulation/process-federation.ts';
-import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from '../support/simulate-here.ts';
 import { openSimulatedStudy } from '../../src-enclave/workflows/simulation/simulated-study.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
@@ -86,7 +86,8 @@ function optionsOf(out: string): SimulateOptions {
 }
 
 it('gives a bit-identical adapter in one process, as the app runs it', async () => {
-  for await (const event of simulate(optionsOf('here'), new AbortController().signal)) expect(event.kind).toBeDefined();
+  for await (const event of simulateHere(optionsOf('here'), new AbortController().signal))
+    expect(event.kind).toBeDefined();
   expect(adapterDigest(join(folder, 'here'))).toBe(adapterDigest(join(folder, 'run')));
   expect(recordedEvents(join(folder, 'here')).slice(0, -1)).toEqual(recordedEvents(join(folder, 'run')).slice(0, -1));
   expect(existsSync(join(folder, 'here/hidden-states/hospital-1'))).toBe(false);
@@ -103,7 +104,13 @@ async function runFederation(out: string, placement: Placement, onEvent: FaultHo
   const turns = new OrderedTurns(study.terms.hospitals);
   const parts = { study, placement, signal, turns, hooks: { onEvent }, data: null, engine };
   let last: { readonly round: number; readonly hash: string } | null = null;
-  const already = { steps: new Map(), evaluations: new Set<string>(), contributions: new Set<string>(), rounds: 0 };
+  const already = {
+    steps: new Map(),
+    evaluations: new Set<string>(),
+    contributions: new Set<string>(),
+    restarts: new Set<string>(),
+    rounds: 0,
+  };
   for await (const told of new ProcessFederation(parts).run(already))
     if (told.kind === 'round-completed') last = { round: told.event.round, hash: adapterHash(adapterIn(told.adapter)) };
   return last;

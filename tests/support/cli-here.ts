@@ -6,7 +6,7 @@ import type { CommandTable } from '../../src-enclave/programs/cli/commands.ts';
 import { connectedCommands, localEngines } from '../../src-enclave/programs/cli/train/connected-commands.ts';
 import { runProgram } from '../../src-enclave/programs/cli/program.ts';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
-import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from './simulate-here.ts';
 import { fakeContext } from '../programs/cli/support/fake-context.ts';
 import { endOf, type CliEnd } from './cli-process.ts';
 
@@ -38,7 +38,7 @@ export async function cliHere(
       },
       // Its hospitals are in this process too: the same bits, as tests/processes/simulation.release.test.ts shows.
       simulate: async function* (...[options, signal, datasets]: Parameters<CommandTable['simulate']>) {
-        for await (const event of simulate(options, signal, { datasets, openEngine })) {
+        for await (const event of simulateHere(options, signal, { datasets, openEngine })) {
           yield event;
           if (interruptAt(event)) context.interrupts.emit('SIGINT');
         }

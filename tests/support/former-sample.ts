@@ -4,7 +4,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { SimulateOptions } from '../../src-enclave/common/options/run-options.ts';
-import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from './simulate-here.ts';
 
 /** Simulates up to the first event of a kind, and removes the keys that release 0.2.0 did not write. */
 export async function simulateOnFormerLetters(
@@ -12,7 +12,7 @@ export async function simulateOnFormerLetters(
   out: string,
   until: 'round' | 'result',
 ): Promise<void> {
-  for await (const { kind } of simulate({ ...options, out, isOfFormerLetters: true }, new AbortController().signal))
+  for await (const { kind } of simulateHere({ ...options, out, isOfFormerLetters: true }, new AbortController().signal))
     if (kind === until) break;
   for (const name of globSync(['options.json', 'adapter/cloister*.json'], { cwd: out })) {
     const stored: unknown = JSON.parse(readFileSync(join(out, name), 'utf8'), (key, value: unknown) =>

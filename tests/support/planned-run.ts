@@ -4,7 +4,7 @@ import type { GivenFlags } from '../../src-enclave/programs/cli/invocation.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import type { RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { train } from '../../src-enclave/workflows/runs/train.ts';
-import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from './simulate-here.ts';
 
 export async function planRun(command: RunPlan['command'], flags: GivenFlags, storeRoot: string): Promise<RunPlan> {
   const given = { engine: 'onnx', arithmetic: 'float32', ...flags };
@@ -13,7 +13,7 @@ export async function planRun(command: RunPlan['command'], flags: GivenFlags, st
   const events =
     command === 'train'
       ? train(parseTrainOptions(given, machine), signal)
-      : simulate(parseSimulateOptions(given, machine), signal);
+      : simulateHere(parseSimulateOptions(given, machine), signal);
   for await (const event of events) if (event.kind === 'started') return event.plan;
   throw new Error('The run did not start.');
 }

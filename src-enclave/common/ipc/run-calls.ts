@@ -57,7 +57,7 @@ export const simulationChoiceSchema = z.strictObject({
   rounds: within(formRanges.rounds).default(4),
   /** The partition of the rows. `alike` deals them at random (IID); the others draw label shares from a Dirichlet distribution. */
   data: z.enum(['alike', 'different', 'very-different']).default('different'),
-  /** True to run the protocol of a study in memory: its server, simulated attestation, one-time pads and the disclosure gate. */
+  /** True to show the study's connections and to add one-time pads. The server of a split model then also has an engine of its own. */
   usesProtocol: z.boolean().optional(),
   local: z.boolean().default(true),
   compare: z.boolean().default(false),

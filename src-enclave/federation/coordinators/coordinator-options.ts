@@ -21,8 +21,6 @@ export type CoordinatorOptions = {
   /** The ids of the permitted participants. Each is unique and has 1 to 128 characters. */
   readonly participants: readonly string[];
   readonly rounds: number;
-  /** The number of rounds that were already aggregated elsewhere to produce the initial adapter. The default is 0. */
-  readonly completed?: number | undefined;
   /** The number of contributions that suffice once the deadline has passed, from 1 to the number of participants. */
   readonly quorum: number;
   /** The hexadecimal SHA-256 of the terms that every hospital approved. The property is named after its key in the stored state. */

@@ -46,7 +46,7 @@ const receiptSchema = z.object({
 export type Receipt = z.infer<typeof receiptSchema>;
 
 /** Describes a contribution that was an outlier. It holds only counts and ratios, never content. */
-const outlierSchema = z.object({
+export const outlierSchema = z.object({
   participant: z.string(),
   round: z.int().positive(),
   /**
@@ -92,8 +92,8 @@ const poolSchema = z.object({
    */
   rows: z.int().nonnegative(),
   labels: z.array(z.int().nonnegative()),
-  /** The hospitals whose rows were counted. An earlier release did not store them. */
-  rowsOf: z.array(z.string()).optional(),
+  /** The hospitals whose rows were counted. */
+  rowsOf: z.array(z.string()),
   /**
    * For the current round: the hospitals that contributed to at least one step, the number of aggregated steps, and the total of their
    * losses.
@@ -125,11 +125,11 @@ export const linearStateSchema = z.object({
   stage: z.enum(['fitting', 'fitted', 'choosing', 'abandoned']),
   /** The hospitals that take part in the latest secure aggregation of the linear stage or of model selection, sorted by name. */
   members: z.array(z.string()),
-  /** The hospitals that the linear models were fitted with. Earlier releases did not store them. */
+  /** The hospitals that the linear models were fitted with. Absent in a study with `hasValidationSums`, which fits none. */
   fittedWith: z.array(z.string()).optional(),
   /** Facts about the model that the coordinator's adapter holds. Null until the model is fitted. */
   facts: factsSchema.nullable(),
-  /** Facts about the linear stage itself. Earlier releases did not store them. */
+  /** Facts about the linear stage itself, once it is fitted. Without them, a round's model is compared only with the published one. */
   stageFacts: factsSchema.optional(),
   /** Set once the hospitals have been seen to take turns being online. All later fits use few sums. */
   takesTurns: z.literal(true).optional(),
@@ -152,14 +152,14 @@ const steppingSchema = z.object({
   restarts: z.int().nonnegative(),
   begunAfter: z.int().nonnegative(),
   /** The number of head-only steps at the start of the first round. */
-  headSteps: z.int().nonnegative().default(0),
+  headSteps: z.int().nonnegative(),
   taken: z.int().nonnegative(),
   /** The mean loss of each of the latest monitoring intervals, and the sum of the losses in the current interval. */
   looks: z.array(z.number()),
   lossSum: z.number(),
   /** Norms of the mean gradients: a reference value from the first steps, and the sum over the current monitoring interval. */
-  firstNorm: z.number().default(0),
-  normSum: z.number().default(0),
+  firstNorm: z.number(),
+  normSum: z.number(),
   trend: lossTrendSchema.optional(),
   batch: z.int().positive(),
   /** The factor by which the plan's learning rates are multiplied. */
@@ -195,7 +195,7 @@ export const coordinatorStateSchema = z.object({
   /** The participants' ids, sorted by code unit. */
   participants: z.array(z.string()).min(1),
   /** The participants that have left permanently. */
-  left: z.array(z.string()).default([]),
+  left: z.array(z.string()),
   rounds: z.int().positive(),
   quorum: z.int().positive(),
   deadlineMs: z.number().positive().nullable(),
@@ -206,8 +206,6 @@ export const coordinatorStateSchema = z.object({
   hasValidationSums: z.literal(true).optional(),
   /** Present if the study ended early. A cancelled study stays paused in its open round, because it has no result. */
   earlyEnd: earlyEndSchema.optional(),
-  /** Earlier releases stored this instead of `earlyEnd`, if too few hospitals remained. */
-  isCutShort: z.literal(true).optional(),
   /** The current round, counted from 1. It is `rounds` + 1 once the study has finished. */
   round: z.int().positive(),
   /**
@@ -221,12 +219,12 @@ export const coordinatorStateSchema = z.object({
   receipts: z.array(receiptSchema),
   exchange: z.array(exchangeSchema),
   previous: completedRoundSchema.nullable(),
-  /** The stages that ran, and their contributors. Absent if an earlier release began the study. */
+  /** The stages that ran, and their contributors. Absent if they were not recorded from the study's start. */
   record: stageRecordSchema.optional(),
   /** The most recent outlier record of each participant. */
-  standouts: z.array(outlierSchema).default([]),
-  labels: labelsSchema.default({ of: {}, all: null }),
-  steering: steeringSchema.default(unsteered),
+  standouts: z.array(outlierSchema),
+  labels: labelsSchema,
+  steering: steeringSchema,
   /** The state of synchronous training. Absent for training in rounds. */
   stepping: steppingSchema.optional(),
   /** Present only for training in rounds with secure aggregation. */
@@ -248,9 +246,6 @@ export function remainingOf({
 }: Pick<CoordinatorState, 'participants' | 'left'>): readonly string[] {
   return participants.filter((participant) => !left.includes(participant));
 }
-
-export const earlyEndOf = ({ earlyEnd, isCutShort, left }: CoordinatorState): CoordinatorState['earlyEnd'] =>
-  earlyEnd ?? (isCutShort && { cause: 'departure', left });
 
 export const isCancelled = ({ earlyEnd }: CoordinatorState): boolean => earlyEnd?.cause === 'cancelled';
 

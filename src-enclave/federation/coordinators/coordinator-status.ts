@@ -8,7 +8,7 @@ import type { SumQuestion } from '../../common/wire/secure-sum.ts';
 import { causeSentence } from '../../common/schemas/study/standing.ts';
 import { sentences } from '../../common/i18n/message.ts';
 import { renderOnServer } from '../../common/i18n/server-messages.ts';
-import { earlyEndOf, hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
+import { hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
 import { membersOf, tuningRounds } from './adaptive-schedule.ts';
 import { hospitalNameIn, withHospitalNames, type NamingTerms } from '../../common/i18n/hospital-names.ts';
@@ -24,7 +24,7 @@ export const describeShortage = (shortage: Shortage): string =>
 
 export const waitsForAll = 'the study needs every hospital, so it keeps waiting';
 
-/** The part of a study's terms that a status depends on. A local simulation has no terms. */
+/** The part of a study's terms that a status depends on. */
 export type StatusTerms = NamingTerms | (NamingTerms & SumTerms);
 
 type StatusParts = {
@@ -47,8 +47,7 @@ function describe(
   terms: StatusTerms,
   open: (words: StatusParts) => string,
 ): string {
-  const { round, rounds, quorum, waitingSinceMs } = state;
-  const earlyEnd = earlyEndOf(state);
+  const { round, rounds, quorum, waitingSinceMs, earlyEnd } = state;
   if (earlyEnd !== undefined) return `${renderOnServer(causeSentence(withHospitalNames(terms, earlyEnd)))}.`;
   if (round > rounds) return `${allRoundsAreComplete(rounds)}; training has finished.`;
   const remaining = remainingOf(state).length;

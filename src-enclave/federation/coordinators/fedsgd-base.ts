@@ -151,9 +151,9 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
   }
 
   protected override publishFirstModel(): void {
-    const { fittedWith = this.state.participants, facts } = this.linear ?? {};
+    const { fittedWith, facts } = this.linear ?? {};
     if (!facts) return this.#endSteps(this.#optimiser.copy());
-    this.countSums(fittedWith, facts.loss);
+    this.countSums(expectDefined(fittedWith, 'hospitals'), facts.loss);
     super.publishFirstModel();
   }
 

@@ -29,7 +29,7 @@ export function initialState(options: Omit<CoordinatorOptions, 'aggregation' | '
     deadlineMs,
     ...(deadlineMs !== null && deadlineFactor !== undefined && { deadlineFactor }),
     ...(options.hasValidationSums && { hasValidationSums: true }),
-    round: (options.completed ?? 0) + 1,
+    round: 1,
     waitingSinceMs: clock.now(),
     isStarted: false,
     adapterHash: adapterHash(initialAdapter),

@@ -119,10 +119,11 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
   }
 
   protected publishFirstModel(): void {
-    const { fittedWith = this.state.participants, facts } = expectDefined(this.linear, 'linear stage');
+    const { fittedWith, facts } = expectDefined(this.linear, 'linear stage');
     const { counts, loss } = expectDefined(facts, 'facts');
     this.state = recordOnlyLinear(this.state);
-    this.endRound(this.adapter, { hospitals: fittedWith.length, examples: counts.rows, loss, receipts: [] }, {});
+    const hospitals = expectDefined(fittedWith, 'hospitals').length;
+    this.endRound(this.adapter, { hospitals, examples: counts.rows, loss, receipts: [] }, {});
   }
 
   protected beginFit(present: readonly string[]): void {

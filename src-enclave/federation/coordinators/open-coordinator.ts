@@ -1,5 +1,4 @@
-// Creates or restores the right coordinator for a study or a simulation: for training in rounds or synchronous training, with or without
-// secure aggregation.
+// Creates or restores the right coordinator for a study: for training in rounds or synchronous training, with or without secure aggregation.
 
 import type { RoundCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
 import type { CoordinatorSnapshot, SavedCoordinator } from './coordinator-snapshot.ts';

@@ -1,5 +1,5 @@
 // Adds to the stage record in a coordinator's state. The record is saved and rolled back with that state, so a step that is repeated after
-// a crash counts once. A study that an earlier release began has no record and gets none, because a partial record would be misleading.
+// a crash counts once. A study without a record gets none, because a partial record would be misleading.
 
 import { withSums, type Stage } from '../../common/schemas/results/stage-record.ts';
 import type { CoordinatorState } from './coordinator-snapshot.ts';

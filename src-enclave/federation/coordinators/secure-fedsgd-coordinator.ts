@@ -19,7 +19,7 @@ import { shapesOf } from '../shared/tensor-checks.ts';
 import { recordSums } from './record-stages.ts';
 import { StepSumFormat } from '../shared/step-sum.ts';
 
-const emptyPool: Pool = { members: [], rows: 0, labels: [], counted: [], sums: 0, lossSum: 0 };
+const emptyPool: Pool = { members: [], rows: 0, labels: [], rowsOf: [], counted: [], sums: 0, lossSum: 0 };
 
 type OpenSum = { readonly id: string; readonly answered: Set<string>; words: Uint32Array | null; isSpent: boolean };
 
@@ -102,9 +102,10 @@ export class SecureFedSgdCoordinator extends FedSgdBase {
    * of steps.
    */
   protected begin(): void {
-    const { counts } = this.linear?.facts ?? {};
+    const { facts, members = [] } = this.linear ?? {};
+    const counts = facts?.counts;
     const labels = this.plan.restarts === undefined ? [] : [...(counts?.labels ?? [])];
-    if (counts) this.#changePool({ rows: counts.rows, labels, rowsOf: this.linear?.members });
+    if (counts) this.#changePool({ rows: counts.rows, labels, rowsOf: members });
     if (counts || this.plan.hasNoise === true) this.planLength();
     this.openStep(1);
   }
@@ -149,13 +150,7 @@ export class SecureFedSgdCoordinator extends FedSgdBase {
 
   protected closeRound(): RoundTotals {
     const { stepping } = this.state;
-    const {
-      counted,
-      rows,
-      rowsOf = this.#pool.members.map(({ participant }) => participant),
-      sums,
-      lossSum,
-    } = this.#pool;
+    const { counted, rows, rowsOf, sums, lossSum } = this.#pool;
     this.countSums(counted);
     this.#changePool({ counted: [], sums: 0, lossSum: 0 });
     const hospitals = counted.length > 0 ? counted : stepping.asked;

@@ -6,7 +6,7 @@ import type { FieldCounts, JsonScores } from '../../common/schemas/results/gener
 import { isSmallCount } from '../../common/schemas/study/count-terms.ts';
 import { share } from '../../ml/training/evaluation/label-metrics.ts';
 
-/** The number of integers: none under terms that list no fields, which keeps the layout of earlier releases. */
+/** Returns the number of integers. Terms that list no fields have none, not even the two totals. */
 export const fieldCountsLength = (fields: readonly string[]): number =>
   fields.length === 0 ? 0 : 2 + 3 * fields.length;
 

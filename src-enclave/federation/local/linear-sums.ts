@@ -34,7 +34,7 @@ export type LinearHost<Event> = {
   readonly validation: readonly EncodedText[];
   /**
    * Stores a hash of the first combination of hospitals and rows that this hospital contributed to. No other combination gets exact sums,
-   * because subtracting two totals could reveal one hospital's or person's data. Null if the hospital runs in its server's process.
+   * because subtracting two totals could reveal one hospital's or person's data. If null, nothing is stored.
    */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   readonly keyJournal?: LinearOptions<Event>['keyJournal'];
@@ -48,8 +48,6 @@ export type LinearHost<Event> = {
 type Surroundings = {
   readonly frozen: (() => Promise<FrozenModel>) | undefined;
   readonly membership: Membership | undefined;
-  /** Throws if the rows may not be used any more. */
-  readonly expectPermitted: () => Promise<void>;
 };
 
 /** Returns one virtual hospital's validation set. A simulation distributes the run's validation rows round-robin. */
@@ -103,7 +101,6 @@ export function linearSums<Event>(
     validationRows: validation.length,
     rowsSha256: () => (fingerprint ??= fingerprintRows()),
     contribute: async function* (question, takes, signal) {
-      await surroundings.expectPermitted();
       if (terms === undefined) {
         onProgress?.({ kind: 'working', activity: 'choosingModel' });
         const texts = validation.filter((_, row) => takes?.[row] ?? true);

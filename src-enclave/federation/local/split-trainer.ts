@@ -1,6 +1,5 @@
-// Trains the layers after the cut of a split model, for a study's server and for a simulation in one process. One optimiser spans all
-// rounds, as in centralised training. Only its state is journalled: the linear stage is deterministic, so it is fitted again after a
-// restart, and the result is bit-identical.
+// Trains the layers after the cut of a split model, for a study's server. One optimiser spans all rounds, as in centralised training. Only
+// its state is journalled: the linear stage is deterministic, so it is fitted again after a restart, and the result is bit-identical.
 // This is step 4 of 4 of the paper's method 2 (docs/explanations/paper.md). The method begins in ml/training/activations/front-model.ts.
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
@@ -42,10 +41,10 @@ type SplitTraining = SplitInputs & {
 type SavedTraining = {
   readonly snapshot: TrainerSnapshot;
   readonly watch: WatchState;
-  /** The step after which `snapshot.lossSum` began. The default is the start of the round. */
-  readonly lossSince?: number | undefined;
+  /** The step after which `snapshot.lossSum` began. */
+  readonly lossSince: number;
   /** True if the snapshot was trained on other examples, because hospitals or people have since joined or left. */
-  readonly isStale?: boolean;
+  readonly isStale: boolean;
 };
 
 type SplitJournal = {

@@ -1,21 +1,14 @@
-// The training that one hospital does on its own rows: the gradient of a step (FedSGD) or a whole round (FedAvg). Simulated and real
-// hospitals share this code, so they compute the same results. Each passes in how to save checkpoints, charge the privacy budget and report
-// progress.
+// The training that one hospital does on its own rows: the gradient of a step (FedSGD) or a whole round (FedAvg). The caller passes in
+// how to save checkpoints and report progress.
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { flatParameters, splitParameters, type ParameterLayout } from '../../ml/engine/parameter-layout.ts';
 import type { MessageOf } from '../coordinators/common-coordinator.ts';
-import {
-  maskingOf,
-  stepsCharged,
-  type DistributedDpSgd,
-  type MaskingOptions,
-} from '../participants/secure-fedsgd-participant.ts';
+import { maskingOf, type DistributedDpSgd, type MaskingOptions } from '../participants/secure-fedsgd-participant.ts';
 import type { ParticipantOptions, Train } from '../participants/participant.ts';
 import type { Stepping } from '../participants/fedsgd-participant.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { policyOf, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
-import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import type { LinearTerms } from '../../common/wire/linear-sums.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
@@ -29,7 +22,7 @@ import type { ModelSession } from '../../ml/training/model-session.ts';
 import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import { linearSums, type LinearHost } from './linear-sums.ts';
-import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
+import { dpSgdOptions, type SiteNoise } from './site-noise.ts';
 import { rateDivisorFor } from '../../ml/training/linear/tuning-plan.ts';
 import { ownLabelOffsets } from '../../ml/training/linear/site-intercepts.ts';
 
@@ -65,31 +58,21 @@ type StepHost<Event> = Pick<MaskingOptions, 'isCompressed' | 'onMemberRows'> & {
   readonly sendsLabelCounts: boolean;
   /** Required for secure aggregation. */
   readonly membership: Membership | undefined;
-  /**
-   * Stores the last DP-SGD step that the hospital responded to, so that it cannot release a second result for that step after a restart.
-   * Null if the hospital runs in its server's process, as in a simulation.
-   */
+  /** Stores the last DP-SGD step that the hospital responded to, so that it cannot release a second result for that step after a restart. */
   readonly journal: DistributedDpSgd['journal'];
   /**
    * What the hospital needs for the linear stage, which fits linear models before fine-tuning. Without that stage, it is given
    * only if secure sums choose the kept round.
    */
   readonly linear: LinearHost<Event> | undefined;
-  /**
-   * Charges a simulated hospital's privacy budget; a real hospital checks its budget when it sends a message (disclosure-gate.ts). It is
-   * called before every training step and linear-stage sum, with null if no budget is spent, and throws if the computation is not
-   * permitted.
-   */
-  readonly charge?: (spent: PrivacySpend | null) => Promise<void>;
   /** Called before the gradient is sent. `rows` is the number of rows or, under DP-SGD, people that it was computed from. */
   readonly report: (step: AnsweredStep, rows: number) => AsyncIterable<Event> | Iterable<Event>;
 };
 
 /** What a hospital needs for the linear stage, in either training mode. */
-export type SiteHost<Event> = Pick<StepHost<Event>, 'frozen' | 'membership' | 'linear' | 'charge'>;
+type SiteHost<Event> = Pick<StepHost<Event>, 'frozen' | 'membership' | 'linear'>;
 
-const sumsOf = <Event>(site: Site, host: SiteHost<Event>) =>
-  host.linear && linearSums(site, host.linear, { ...host, expectPermitted: async () => await host.charge?.(null) });
+const sumsOf = <Event>(site: Site, host: SiteHost<Event>) => host.linear && linearSums(site, host.linear, host);
 
 /**
  * Returns the functions with which a hospital responds to the server in synchronous training. The same request always gets the same
@@ -117,9 +100,8 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
     ...(host.sendsLabelCounts && { labels: countLabels(texts, site.classes) }),
     linear: sumsOf(site, host),
     answer: async function* (question, signal) {
-      const { round, step, steps, before, ahead, part, rate } = question;
+      const { round, step, steps, before, ahead, rate } = question;
       const startMs = performance.now();
-      await host.charge?.(noise && privacySpent(noise, stepsCharged(noise, part)));
       const batch = Math.max(question.batch, minBatch);
       const session = host.session();
       const { readsKeyPassages } = question;
@@ -146,20 +128,16 @@ export type LocalRound = {
   /** The shared adapter that the round starts from. */
   readonly adapter: NamedTensors;
   readonly options: TrainerOptions;
-  /** The privacy account's entry at the end of this round, or null without differential privacy. */
-  readonly spent: PrivacySpend | null;
 };
 
-/**
- * Charges the round to the privacy account and trains it from its last checkpoint. It returns null if the round must not be trained again.
- */
+/** Trains a round from its last checkpoint. It returns null if the round must not be trained again. */
 export type RunRound<Event> = (
   round: LocalRound,
   signal?: AbortSignal,
 ) => AsyncGenerator<Event, Pick<Trainer, 'parameters' | 'meanLoss'> | null, void>;
 
 /** Returns the number of optimiser steps that the site takes in each round. */
-export function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
+function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
   return noise ? noise.steps / rounds : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
 }
 
@@ -210,8 +188,7 @@ export function roundTrainer<Event>(
       ...(noise && { privacy: await dpSgdOptions(noise, steps) }),
     };
     const options = stage ? await afterLinearStage(usual, site, stage, afterLinear) : usual;
-    const spent = noise && privacySpent(noise, round * steps);
-    const trained = yield* runRound({ round, adapter, options, spent }, signal);
+    const trained = yield* runRound({ round, adapter, options }, signal);
     if (trained === null) return { adapter, examples: texts.length, loss: 0 };
     return {
       adapter: splitParameters(layout, trained.parameters),

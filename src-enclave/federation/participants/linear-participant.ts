@@ -28,10 +28,7 @@ export type LinearOptions<Event> = {
   readonly validationRows: number;
   /** Returns a fingerprint of the rows that the contributions are computed from. */
   readonly rowsSha256: () => Promise<string>;
-  /**
-   * Stores the one combination of participants and local rows for which this hospital contributes exact values. Null in an in-process
-   * simulation.
-   */
+  /** Stores the one combination of participants and local rows for which this hospital contributes exact values, unless it is null. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Stores a key that outlasts the connection. It is given for training in rounds. */
   readonly keyJournal?: KeyJournal | undefined;

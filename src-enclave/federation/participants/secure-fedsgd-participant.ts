@@ -45,7 +45,7 @@ export type DistributedDpSgd = Sampling & {
   readonly noiseMultiplier: number;
   /** The planned number of steps. The hospital responds to no more than this, however often the server repeats a request. */
   readonly steps: number;
-  /** Stores the last step that was answered, so that the record survives a restart. Null in an in-process simulation. */
+  /** Stores the last step that was answered, so that the record survives a restart. If null, nothing is stored. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
 };
 

@@ -25,9 +25,9 @@ import { sumTensor, tensorOf } from '../shared/sum-tensor.ts';
 import { summandOf, unattestedParameters, type Trained } from '../shared/summand.ts';
 
 export type SummingOptions = SumRule & {
-  /** Persists the protocol state. If null, the state stays in memory, which is enough for a hospital that runs in its server's process. */
+  /** Persists the protocol state. If null, the state stays in memory. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
-  /** The secret that the hospitals share. Null if they all run in one process. */
+  /** The secret that the hospitals share. Null if they have none. */
   readonly peersSecret: string | null;
   /** The cap that the terms put on a hospital's weight in the average, as a number of rows. */
   readonly mostRows?: number | undefined;
@@ -37,9 +37,6 @@ export type SummingOptions = SumRule & {
   readonly membership?: Membership | undefined;
   readonly isUnattested?: boolean;
 };
-
-/** The options for hospitals that run in the same process as their server. */
-export const inOneProcess = { journal: null, peersSecret: null };
 
 /** Returns the options for secure aggregation, or an empty object if the study does not use it. */
 export function summingOf(

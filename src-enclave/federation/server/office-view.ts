@@ -1,7 +1,7 @@
 // Builds the study office's view of a study: hospitals, rounds, refusals, and the hospitals that the open round is waiting for.
 
 import type { AnyCoordinator } from '../coordinators/open-coordinator.ts';
-import { earlyEndOf, hasModel, isCancelled } from '../coordinators/coordinator-snapshot.ts';
+import { hasModel, isCancelled } from '../coordinators/coordinator-snapshot.ts';
 import { deadlineOf, shortageOf } from '../coordinators/office-orders.ts';
 import { describeShortage } from '../coordinators/coordinator-status.ts';
 import { lateIn } from '../coordinators/response-times.ts';
@@ -44,7 +44,7 @@ export function officeView(parts: OfficeViewParts): OfficeView {
   const { state } = coordinator;
   const { round, rounds, steering, isStarted, waitingSinceMs } = state;
   const isFinished = round > rounds || isCancelled(state);
-  const earlyEnd = earlyEndOf(state);
+  const { earlyEnd } = state;
   const shortage = shortageOf(state);
   const deadlineMs = isFinished || shortage ? null : deadlineOf(state);
   const completed = [...history.rounds()];

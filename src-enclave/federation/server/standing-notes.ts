@@ -4,7 +4,7 @@
 import { sumBy } from '../../common/base/sums.ts';
 import type { OpenUse, Standing } from '../../common/schemas/study/standing.ts';
 import { decodeTerms, type StudyTerms, type WaitNote } from '../../common/schemas/study/study.ts';
-import { earlyEndOf, isCancelled, linearStateOf, type CoordinatorState } from '../coordinators/coordinator-snapshot.ts';
+import { isCancelled, linearStateOf, type CoordinatorState } from '../coordinators/coordinator-snapshot.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { Presence } from './presence.ts';
 
@@ -56,7 +56,7 @@ export class StandingNotes {
     const { terms, presence, rounds } = this.#options;
     const [{ state }, trainers] = [rounds, this.#options.trainers()];
     const left = trainers.flatMap(({ hospital, hasLeft }) => (hasLeft ? hospital : []));
-    const earlyEnd = earlyEndOf(state);
+    const { earlyEnd } = state;
     const common: Standing = {
       isPaused: state.steering.isPaused && earlyEnd === undefined,
       remaining: trainers.length - left.length,

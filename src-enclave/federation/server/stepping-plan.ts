@@ -1,4 +1,4 @@
-// Builds the coordinator's plans for the linear stage and for synchronous training, for both a server and an in-process simulation.
+// Builds the coordinator's plans for the linear stage and for synchronous training.
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { LinearPlan, SteppingPlan } from '../coordinators/coordinator-options.ts';

@@ -10,6 +10,7 @@ import { coordinatorStateSchema, type CoordinatorState, type Receipt } from '../
 import { databaseGuard } from '../../security/storage/database-failure.ts';
 import { historyTables, StudyHistory, type NewRound } from './study-history.ts';
 import { storedTensors, tensorsToStore } from './stored-tensors.ts';
+import { migrateCoordinatorState } from '../../migrations/coordinator.ts';
 
 /** The name of the database file in the server's state folder. */
 export const studyDatabaseFile = 'study.sqlite';
@@ -114,7 +115,7 @@ export class StudyDatabase {
       const found: unknown = this.#database.prepare('select * from study').get([]);
       if (found === undefined) return null;
       const row = studyRow.parse(found);
-      const stored = storedStateSchema.parse(JSON.parse(row.state));
+      const stored = storedStateSchema.parse(migrateCoordinatorState(JSON.parse(row.state)));
       const state: CoordinatorState = { ...stored, receipts: this.#receiptsOf(stored.round) };
       const adapter = tensorsOf(this.#file, row.adapter);
       this.#adapterHash = state.adapterHash;

@@ -40,12 +40,12 @@ import { canContinue, optionsOf } from './runs/choice-options.ts';
 import { createComparisons } from './runs/comparisons.ts';
 import { removeEndedTestRuns } from './runs/ended-test-runs.ts';
 import { createProgressNotices } from './runs/progress-notices.ts';
+import { createProtocolRounds, roundsWithoutLinks } from './runs/protocol-rounds.ts';
 import { createRunExports } from './runs/run-exports.ts';
 import { openRunFiles, type RunChoice } from './runs/run-files.ts';
 import { RunManager } from './runs/run-manager.ts';
 import { timeEstimator } from './runs/estimate-duration.ts';
 import { createShielding } from './shielding.ts';
-import { createProtocolRounds } from './simulation/protocol-rounds.ts';
 import { studyTestRows } from './studies/study-rows.ts';
 import { createStudyService } from './studies/study-service.ts';
 import { embeddedModels } from '../../ml/model/built-in.ts';
@@ -171,7 +171,8 @@ async function openEnclave(
       expectConfined(confinement);
       const options = optionsFor(choice, folder);
       const usesProtocol = choice.kind === 'simulate' && choice.usesProtocol === true;
-      const parts = { pausePoint, onHeartbeat, ...(usesProtocol && protocol), openEngine: shielding.openEngine };
+      const rounds = usesProtocol ? protocol : { runRounds: roundsWithoutLinks };
+      const parts = { pausePoint, onHeartbeat, ...rounds, openEngine: shielding.openEngine };
       const events =
         options.command === 'simulate'
           ? simulate(options, signal, { ...parts, datasets: hospital.open })

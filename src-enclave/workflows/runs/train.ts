@@ -98,8 +98,8 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
       let rows: Rows = { texts, session, passagesBy };
       const cut = askedFrozenLayers(options) ?? 0;
       if (cut > 0 && session.states === null && supports(plan.data.task, 'split')) {
-        const split = { cut, format: 'fp32', noise: 0 } as const;
-        const computed = yield* computeStates(context, cache, split, options.batch, new Map([[name, texts]]));
+        const split = { cut, format: 'fp32', noise: 0, batchSize: options.batch } as const;
+        const computed = yield* computeStates(context, cache, split, name, texts);
         const above = new ModelSession(definition, executor, computed.states);
         rows = {
           texts: computed.texts,

@@ -1,5 +1,5 @@
 // Finds the adapter that a simulation fine-tuned and then discarded for its linear stage. A server publishes only the model that it keeps,
-// so the adapter is read from the state that the coordinator has saved, in the run's journal or in the simulated server's folder.
+// so the adapter is read from the simulated server's folder.
 
 import { join } from 'node:path';
 import { averagePrefix } from '../../federation/coordinators/fedavg-base.ts';
@@ -26,11 +26,10 @@ async function parametersOfSplitServer(folder: string): Promise<Float32Array | u
 }
 
 /** Returns the parameters after the last step. Call it after the last round, once the server has stopped. */
-export async function discardedAdapter({ prepared, state, folder }: RunContext): Promise<Float32Array | undefined> {
+export async function discardedAdapter({ prepared, folder }: RunContext): Promise<Float32Array | undefined> {
   const server = serverStateIn(folder.path);
-  if (prepared.recipe.split !== undefined)
-    return state.coordinator ? state.progress?.snapshot.parameters : await parametersOfSplitServer(server);
-  const saved = state.coordinator ?? savedByServer(server);
+  if (prepared.recipe.split !== undefined) return await parametersOfSplitServer(server);
+  const saved = savedByServer(server);
   if (saved?.memory === undefined) return undefined;
   const { layout } = prepared.definition;
   if (saved.state.stepping === undefined) return flatParameters(layout, underPrefix(averagePrefix, saved.memory));

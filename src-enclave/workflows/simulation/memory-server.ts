@@ -4,10 +4,12 @@
 import { mkdir } from 'node:fs/promises';
 import { systemClock } from '../../common/base/clock.ts';
 import { Failure } from '../../common/base/failure.ts';
+import type { SerialQueue } from '../../common/base/serial-queue.ts';
 import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import { memoryTransport, type Transport } from '../../security/channel/transport.ts';
-import { openServerLayers } from '../runs/split/server-layers-training.ts';
+import { outlierSchema, type Outlier } from '../../federation/coordinators/coordinator-snapshot.ts';
+import { openServerLayers, type BorrowedEngine } from '../runs/split/server-layers-training.ts';
 import type { ServerLayersWork } from '../../federation/server/server-layers.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
 import { StudyServer } from '../../federation/server/study-server.ts';
@@ -18,8 +20,10 @@ import type { ThreadChoice } from '../../common/options/threads.ts';
 type MemoryServerOptions = Pick<StudyServerOptions, 'makeEvidence'> &
   ThreadChoice & {
     readonly storeRoot: string;
-    /** In split training, the server waits for this between its steps. */
-    readonly mayCompute: () => Promise<void>;
+    readonly borrowed?: BorrowedEngine;
+    /** In split training, the server takes each step in a turn of this queue. */
+    readonly inTurn: SerialQueue;
+    readonly onOutlier: (outlier: Outlier) => void;
   };
 
 export type MemoryServer = {
@@ -33,14 +37,13 @@ export type MemoryServer = {
 /** How often the server re-examines what it is waiting for, as `cloister serve` does. */
 const recheckMs = 2000;
 
-function pausable(layers: ServerLayersWork, mayCompute: () => Promise<void>): ServerLayersWork {
+function takingTurns(layers: ServerLayersWork, inTurn: SerialQueue): ServerLayersWork {
   return {
     ...layers,
     train: async function* (...round) {
       const steps = layers.train(...round);
       for (;;) {
-        await mayCompute();
-        const next = await steps.next();
+        const next = await inTurn(() => steps.next());
         if (next.done === true) return next.value;
         yield next.value;
       }
@@ -50,7 +53,7 @@ function pausable(layers: ServerLayersWork, mayCompute: () => Promise<void>): Se
 
 export async function openMemoryServer(
   study: SimulatedStudy,
-  { makeEvidence, mayCompute, ...computer }: MemoryServerOptions,
+  { makeEvidence, inTurn, onOutlier, ...computer }: MemoryServerOptions,
 ): Promise<MemoryServer> {
   const { terms, serverState: folder } = study;
   await mkdir(folder, { recursive: true, mode: 0o700 });
@@ -67,8 +70,10 @@ export async function openMemoryServer(
       padsFolder: study.pads?.serverFolder ?? null,
       makeEvidence,
       clock: systemClock,
-      log: () => {},
-      serverLayers: layers && pausable(layers, mayCompute),
+      log: (event, { hospital, ...fields }) => {
+        if (event === 'contribution-stands-out') onOutlier(outlierSchema.parse({ ...fields, participant: hospital }));
+      },
+      serverLayers: layers && takingTurns(layers, inTurn),
     });
   } catch (error) {
     await layers?.close();
@@ -98,7 +103,7 @@ export async function openMemoryServer(
       disconnect();
       await Promise.all(open.values());
       server.close();
-      await layers?.close();
+      if (layers) await inTurn(layers.close);
     },
   };
 }

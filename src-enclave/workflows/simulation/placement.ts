@@ -5,6 +5,7 @@ import type { RemoteEngine } from '../../ml/engine/remote/engine-lender.ts';
 import type { LoggedDisclosure } from '../../common/schemas/study/disclosures.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
+import type { Outlier } from '../../federation/coordinators/coordinator-snapshot.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
 
 /** The server URL in a simulation's invitations. Nothing listens there, because a simulation uses no network. */
@@ -24,7 +25,8 @@ export type VirtualHospital = {
 export type RunningHospital = Pick<HospitalProcess, 'ended' | 'stop'>;
 
 export type Placement = {
-  readonly startServer: (study: SimulatedStudy) => Promise<void>;
+  /** @param onOutlier Receives the outliers that the server finds, if it runs in this process. */
+  readonly startServer: (study: SimulatedStudy, onOutlier: (outlier: Outlier) => void) => Promise<void>;
   readonly startHospital: (name: string, hospital: VirtualHospital) => RunningHospital;
   /** Returns true if a hospital that ended with this error was killed, and should be started again. */
   readonly wasKilled?: (error: unknown) => boolean;

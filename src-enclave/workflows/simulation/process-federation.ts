@@ -13,6 +13,9 @@ import type { HospitalEvent } from '../../common/schemas/study/hospital-events.t
 import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
 import { decodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import { decodeTerms } from '../../common/schemas/study/study.ts';
+import { sumBy } from '../../common/base/sums.ts';
+import type { Outlier } from '../../federation/coordinators/coordinator-snapshot.ts';
+import { describeOutlier } from '../../federation/coordinators/outliers.ts';
 import { formatBytes } from '../../reports/format.ts';
 import { evaluationEvent } from './measured.ts';
 import { ObservedProtections } from './observed-protections.ts';
@@ -27,7 +30,7 @@ import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 type Of<Kind extends HospitalEvent['kind']> = Extract<HospitalEvent, { kind: Kind }>;
 
 /** A round's result as a hospital received it, with the bytes that each hospital exchanged after its contribution was reported. */
-type CompletedRound = {
+export type CompletedRound = {
   readonly kind: 'round-completed';
   readonly event: Of<'published'>;
   readonly adapter: NamedTensors;
@@ -41,19 +44,24 @@ const maxFailedStarts = 5;
 /** A hospital repeats its other events, such as its status and warnings, after every start. */
 const progressEvents: ReadonlySet<HospitalEvent['kind']> = new Set(['step', 'server-step', 'contributed', 'published']);
 
+/** `restart` is the warning that precedes the first step after a restart with lower learning rates. */
+type Step = Of<'step'> & { readonly restart?: string | undefined };
+
 type RoundEvents = {
-  steps: Of<'step'>[];
+  steps: Step[];
   own: Of<'evaluation'> | null;
   shared: Evaluation | null;
   contributed: Of<'contributed'> | null;
   published: Of<'published'> | null;
 };
 
-/** The steps, evaluations, contributions and rounds that were already reported before the simulation was resumed. */
+/** What was already reported before the simulation was resumed. */
 export type AlreadyReported = {
+  /** The last step of each hospital in each round, numbered across all rounds. */
   readonly steps: ReadonlyMap<string, number>;
   readonly evaluations: ReadonlySet<string>;
   readonly contributions: ReadonlySet<string>;
+  readonly restarts: ReadonlySet<string>;
   readonly rounds: number;
 };
 export const placeOf = (round: number, hospital: string): string => `${round} ${hospital}`;
@@ -93,7 +101,10 @@ export class ProcessFederation {
   readonly #bytes = new Map<string, Exchanged>();
   readonly #running = new Map<string, RunningHospital>();
   readonly #notes: RunEvent[] = [];
-  readonly #begunAgain = new Set<string>();
+  /** The warning that belongs to each hospital's next step. */
+  readonly #restartOf = new Map<string, string>();
+  readonly #reportedRestarts = new Set<string>();
+  readonly #computedStates = new Map<string, Of<'states'>>();
   readonly #haveSentStates = new Set<string>();
   readonly #finished = new Set<string>();
   #restarting: Promise<void> = Promise.resolve();
@@ -133,7 +144,7 @@ export class ProcessFederation {
     const onAbort = (): void => this.#wake?.();
     this.#signal.addEventListener('abort', onAbort, { once: true });
     try {
-      await this.#placement.startServer(this.study);
+      await this.#placement.startServer(this.study, this.#onOutlier);
       this.#keepers = hospitals.map((name) => this.#keepRunning(name).catch((error: unknown) => this.#fail(error)));
       for (let round = already.rounds + 1; round <= rounds; round++) {
         if (decodeTerms(this.study.terms).mode === 'steps') yield* this.#ofSteps(round, already);
@@ -157,7 +168,7 @@ export class ProcessFederation {
   restartServer(): void {
     this.#restarting = this.#restarting
       .then(async () => {
-        if (!this.#isOver) await this.#placement.startServer(this.study);
+        if (!this.#isOver) await this.#placement.startServer(this.study, this.#onOutlier);
       })
       .catch((error: unknown) => this.#fail(error));
   }
@@ -168,24 +179,24 @@ export class ProcessFederation {
     already: AlreadyReported,
   ): AsyncGenerator<SimulationEvent, void, void> {
     const place = placeOf(round, hospital);
+    if (already.contributions.has(place)) return;
     // In synchronous training, the steps have already been reported in step order.
-    let steps = decodeTerms(this.study.terms).mode !== 'steps' ? (already.steps.get(place) ?? 0) : Infinity;
+    let steps = decodeTerms(this.study.terms).mode !== 'steps' ? 0 : Infinity;
     for (;;) {
       const told = this.#eventsOf(round, hospital);
       yield* this.#takeNotes();
-      for (; steps < told.steps.length; steps++) yield this.#stepOf(hospital, expectDefined(told.steps[steps], 'step'));
+      for (; steps < told.steps.length; steps++)
+        yield* this.#ofStep(hospital, expectDefined(told.steps[steps], 'step'), already);
       if (told.contributed !== null) {
         const { own, contributed } = told;
         if (own !== null && !already.evaluations.has(place)) {
           const { metrics, confusion } = own;
           yield evaluationEvent('federated', hospital, round, 'validation', { metrics, confusion });
         }
-        if (!already.contributions.has(place)) {
-          yield { ...contributed, kind: 'contribution', ...this.#takeBytes(hospital) };
-        }
+        yield { ...contributed, kind: 'contribution', ...this.#takeBytes(hospital) };
         return;
       }
-      if (this.#hasPassed(round, hospital)) return;
+      if (this.#hasResult(round, hospital)) return;
       await this.#waitForEvent();
     }
   }
@@ -196,13 +207,13 @@ export class ProcessFederation {
    */
   async *#ofSteps(round: number, already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
     const { hospitals } = this.study.terms;
-    const places = new Map(hospitals.map((name) => [name, already.steps.get(placeOf(round, name)) ?? 0]));
+    const places = new Map<string, number>();
     for (;;) {
       yield* this.#takeNotes();
       const heads = hospitals.map((hospital) => {
         const { steps, contributed } = this.#eventsOf(round, hospital);
         const event = steps[places.get(hospital) ?? 0];
-        const isOver = contributed !== null || this.#hasPassed(round, hospital);
+        const isOver = contributed !== null || this.#hasResult(round, hospital);
         return { hospital, event, isOpen: event === undefined && !isOver, newest: steps.at(-1)?.step ?? 0 };
       });
       const next = heads.reduce((least, head) =>
@@ -213,7 +224,7 @@ export class ProcessFederation {
       else if (next.event === undefined) break;
       else {
         places.set(next.hospital, (places.get(next.hospital) ?? 0) + 1);
-        yield this.#stepOf(next.hospital, next.event);
+        yield* this.#ofStep(next.hospital, next.event, already);
       }
     }
   }
@@ -242,13 +253,25 @@ export class ProcessFederation {
     }
   }
 
-  /** Builds a step event that is numbered across all rounds. In split training, a step belongs to no particular hospital. */
-  #stepOf(hospital: string, event: Of<'step'>): RunEvent {
+  /** Reports a new step, numbered across all rounds. In split training, a step belongs to no particular hospital. */
+  *#ofStep(hospital: string, { restart, ...event }: Step, already: AlreadyReported): Generator<RunEvent, void, void> {
     const { mode, rounds } = decodeTerms(this.study.terms);
     const { round, step, steps, before, ahead } = event;
     const [earlier, later] = [before ?? (round - 1) * steps, ahead ?? (rounds - round) * steps];
     const position = { step: earlier + step, steps: earlier + steps + later };
-    return { ...event, ...position, setting: 'federated', hospital: mode === 'split' ? null : hospital };
+    if (position.step <= (already.steps.get(placeOf(round, hospital)) ?? 0)) return;
+    if (restart !== undefined) {
+      // In synchronous training, every hospital receives the warning, and receives it again when it reconnects.
+      const isRepeated = mode === 'steps' && (already.restarts.has(restart) || this.#reportedRestarts.has(restart));
+      this.#reportedRestarts.add(restart);
+      if (!isRepeated) yield { kind: 'warning', code: 'begun-again', message: restart };
+    }
+    yield { ...event, ...position, setting: 'federated', hospital: mode === 'split' ? null : hospital };
+  }
+
+  /** Returns true if the hospital has this round's result or a later one, after which it trains and contributes nothing for the round. */
+  #hasResult(round: number, hospital: string): boolean {
+    return (this.#newest.get(hospital) ?? 0) >= round;
   }
 
   /** Returns true if the hospital already has a later round's result, so that no more events of this round will come from it. */
@@ -340,10 +363,27 @@ export class ProcessFederation {
   #warned(hospital: string, { code, message }: Extract<HospitalEvent, { kind: 'warning' }>): void {
     // The run's stages are derived from this warning.
     if (code === 'linear-stage-abandoned') return this.note(message, code);
-    if (code !== 'begun-again') return this.note(`${hospital}: ${message}`);
-    // Every hospital receives this warning, and receives it again after a restart, so report it only once.
-    if (!this.#begunAgain.has(message)) this.note(message);
-    this.#begunAgain.add(message);
+    if (code === 'begun-again') this.#restartOf.set(hospital, message);
+    else this.note(`${hospital}: ${message}`);
+  }
+
+  readonly #onOutlier = (outlier: Outlier): void => {
+    const code = 'contribution-stands-out';
+    const note = { code, args: { round: outlier.round, hospital: outlier.participant } };
+    this.#notes.push({ kind: 'warning', code, message: describeOutlier(outlier), note });
+  };
+
+  #addStep(hospital: string, step: Of<'step'>): void {
+    this.#eventsOf(step.round, hospital).steps.push({ ...step, restart: this.#restartOf.get(hospital) });
+    this.#restartOf.delete(hospital);
+  }
+
+  /** Reports the hidden states of all hospitals together. Those that have not begun are assumed to have the mean size. */
+  #onStatesComputed(hospital: string, event: Of<'states'>): void {
+    const begun = [...this.#computedStates.set(hospital, event).values()];
+    const meanBytes = sumBy(begun, ({ totalBytes }) => totalBytes) / begun.length;
+    const totalBytes = Math.round(meanBytes * this.study.terms.hospitals.length);
+    this.#notes.push({ kind: 'states', hospital, doneBytes: sumBy(begun, ({ doneBytes }) => doneBytes), totalBytes });
   }
 
   #onHospitalEvent(hospital: string, event: HospitalEvent): void {
@@ -351,15 +391,15 @@ export class ProcessFederation {
       case 'step': {
         const { steps } = this.#eventsOf(event.round, hospital);
         // A process that was killed reports its last step again, so duplicates are dropped.
-        if (event.step > (steps.at(-1)?.step ?? 0)) steps.push(event);
+        if (event.step > (steps.at(-1)?.step ?? 0)) this.#addStep(hospital, event);
         break;
       }
       case 'server-step':
         // Every hospital receives the server's steps, so only the first hospital's copy is reported.
-        if (hospital === this.study.terms.hospitals[0])
-          this.#eventsOf(event.round, hospital).steps.push({ ...event, kind: 'step' });
+        if (hospital === this.study.terms.hospitals[0]) this.#addStep(hospital, { ...event, kind: 'step' });
         break;
       case 'states':
+        if (event.doing === 'compute') this.#onStatesComputed(hospital, event);
         if (event.doing !== 'send' || event.done !== event.parts) break;
         this.#haveSentStates.add(hospital);
         if (event.totalBytes > 0)

@@ -1,15 +1,13 @@
 // Implements `cloister simulate`, which runs a SIMULATED federation of virtual hospitals on this machine. It trains the federated model,
-// then the local-only models and, with --compare, a centralised model. Hospitals are separate processes, or run in this process if none can
-// be started.
+// then the local-only models and, with --compare, a centralised model. The caller decides where the server and the hospitals run.
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { serialExecutor } from '../../ml/engine/serial-executor.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
-import { isDemoDefault, type SimulateOptions } from '../../common/options/run-options.ts';
+import type { SimulateOptions } from '../../common/options/run-options.ts';
 import { startingOptions } from '../runs/plan/chosen-options.ts';
 import { localOnlyTestRows, quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
@@ -21,7 +19,7 @@ import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
 import { deltasOfRun } from '../runs/folder/server-files.ts';
-import { initialAdapterOf } from '../runs/plan/sent-adapter.ts';
+import { initialTensorsOf } from '../runs/plan/sent-adapter.ts';
 import { earlyWarning } from '../runs/plan/run-warnings.ts';
 import { evaluationBatch, evenlySpread, type Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import { localOnlyBaselines, centralisedBaseline, mayCompare } from './comparisons.ts';
@@ -29,8 +27,6 @@ import { worseThanLocalOnly } from './early-comparison.ts';
 import { meanMetrics } from './mean-metrics.ts';
 import { evaluationEvent } from './measured.ts';
 import type { RunRounds, SimulationParts } from './simulation-parts.ts';
-import { splitRounds } from './split-rounds.ts';
-import { roundsOfHospitals } from './virtual-hospitals.ts';
 import { withResolved } from '../../ml/recipe/stored.ts';
 import { describeTrainingMode } from '../../reports/describe-training-mode.ts';
 import { wordColumns } from '../../ml/model/adapters/word-file.ts';
@@ -64,6 +60,16 @@ class Simulation {
     return { ...asLearned(frozen, model, this.#context), fineTuning: model.fineTuning, linear };
   }
 
+  /** Reports a round's evaluation. Returns true if early warnings are due, which is after the first of several rounds. */
+  async *#reportShared(
+    evaluation: Evaluation,
+    round: number,
+    split: 'validation' | 'test',
+  ): AsyncGenerator<RunEvent, boolean, void> {
+    yield* this.#context.emit(evaluationEvent('federated', null, round, split, evaluation));
+    return round === 1 && round < this.#options.rounds;
+  }
+
   /**
    * Evaluates the shared model after a round; round 0 is before any training. It uses the validation set so that the test set stays unseen
    * until the end, and uses the test set only if there is no validation set.
@@ -71,8 +77,7 @@ class Simulation {
   async *#evaluateShared(trained: Trained, round: number): AsyncGenerator<RunEvent, void, void> {
     const split = this.#context.prepared.texts.validation.length > 0 ? 'validation' : 'test';
     const { evaluation } = await this.#context.judge(trained, split, Infinity, trained.decision);
-    yield* this.#context.emit(evaluationEvent('federated', null, round, split, evaluation));
-    if (round !== 1 || round === this.#options.rounds) return;
+    if (!(yield* this.#reportShared(evaluation, round, split))) return;
     // In training in rounds, the first round has already fine-tuned the linear model.
     if (trained.logits && this.#options.together === 'steps')
       yield* reportLinearModel(this.#context, trained, evaluation.metrics, split);
@@ -83,8 +88,7 @@ class Simulation {
 
   /** Works like `#evaluateShared` for a generative model that the server has evaluated. */
   async *#reportServerEvaluation(evaluation: Evaluation, round: number): AsyncGenerator<RunEvent, void, void> {
-    yield* this.#context.emit(evaluationEvent('federated', null, round, 'validation', evaluation));
-    if (round !== 1 || round === this.#options.rounds) return;
+    if (!(yield* this.#reportShared(evaluation, round, 'validation'))) return;
     const before = (await this.#context.folder.events()).find((event) => event.kind === 'evaluation');
     const [trained, untrained] = [evaluation.metrics.perplexity, before?.metrics.perplexity];
     if (trained === undefined || untrained === undefined) return;
@@ -146,7 +150,7 @@ class Simulation {
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
       if (!linearForm(prepared.plan.data)) yield* this.#evaluateShared(this.#untrained(), 0);
-      const { adapter } = initialAdapterOf(prepared.definition, prepared.initial, prepared.recipe);
+      const adapter = initialTensorsOf(prepared.definition, prepared.initial, prepared.recipe);
       state.shared = { round: 0, adapter: deltasOfRun(this.#context.folder.path).attach(adapter) };
       await this.#context.journal();
       await this.#context.pausePoint();
@@ -173,23 +177,13 @@ class Simulation {
   }
 }
 
-/**
- * Returns a sentence for each default protection that gave way.
- * @throws Failure option-invalid if the user asked for one-time pads where there are no connections.
- */
-function protectionNotes(options: SimulateOptions, hasProcesses: boolean): readonly string[] {
-  const whyInRounds = options.gaveWay?.together;
-  const notes = [
+/** Returns a sentence for each default protection that gave way. */
+function protectionNotes({ gaveWay, demoDefaults }: SimulateOptions): readonly string[] {
+  const whyInRounds = gaveWay?.together;
+  return [
     ...(whyInRounds === undefined ? [] : [`The hospitals train in rounds: ${whyInRounds}`]),
-    ...(options.demoDefaults?.notes ?? []),
+    ...(demoDefaults?.notes ?? []),
   ];
-  if (hasProcesses || options.channel !== 'pad') return notes;
-  if (isDemoDefault(options, 'channel'))
-    return [
-      ...notes,
-      'One-time pads are off: the hospitals run in one process here, so they have no connections to encrypt.',
-    ];
-  throw failureFor('option-invalid', 'padsWithoutConnections');
 }
 
 const sharedEngine =
@@ -211,13 +205,11 @@ export async function* simulate(
     datasets = null,
     openEngine,
     onReading,
-  }: SimulationParts = {},
+  }: SimulationParts,
 ): AsyncGenerator<RunEvent, void, void> {
   const { options: asked, resumed } = await startingOptions(given);
-  const notes = protectionNotes(asked, runRounds !== undefined);
-  // Shielded hospitals run in this process, which owns the accelerators, unless they need real connections. They then borrow its engine.
-  const lendsShielded = asked.shielding !== null && (asked.channel === 'pad' || asked.faults.length > 0);
-  const open = lendsShielded && openEngine ? sharedEngine(openEngine) : openEngine;
+  // Shielded hospitals borrow the engine of this process, which owns the accelerators.
+  const open = asked.shielding !== null && openEngine ? sharedEngine(openEngine) : openEngine;
   const ready = await prepareRun(asked, datasets, open, { signal, onReading });
   await expectComparable(ready, asked);
   const whole = { prepared: ready, options: withResolved(asked, ready.recipe) };
@@ -235,20 +227,17 @@ export async function* simulate(
     yield* context.start(warnings);
     const finished = await context.finishedResult();
     if (finished) return yield finished;
+    if (resumed !== null) await (await import('../../migrations/simulation.ts')).migrateSimulation(context, options);
     const isLinearOnly = ready.recipe.federation?.mode === 'steps' && ready.recipe.federation.linear?.isFinal;
     if (ready.proposal !== null)
       yield* context.emit({
         kind: 'status',
         message: describeTrainingMode(ready.proposal, options.line, isLinearOnly),
       });
-    for (const message of notes) yield* context.emit({ kind: 'status', message });
-    if (approveTerms && context.state.shared === null && (options.shielding === null || lendsShielded))
-      yield* approveTerms(context, options);
+    for (const message of protectionNotes(asked)) yield* context.emit({ kind: 'status', message });
+    if (approveTerms && context.state.shared === null) yield* approveTerms(context, options);
     const simulation = new Simulation(context, options);
-    const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
-    const trained = yield* simulation.federated(
-      options.shielding === null || lendsShielded ? (runRounds ?? here) : here,
-    );
+    const trained = yield* simulation.federated(runRounds);
     if (yield* mayCompare(context, options)) {
       if (options.local) yield* localOnlyBaselines(context, options, await simulation.sharedAnswers(trained));
       if (options.compare) yield* centralisedBaseline(context, options);

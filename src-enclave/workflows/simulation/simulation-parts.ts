@@ -11,10 +11,7 @@ import type { OpenEngine } from '../runs/compute/run-engine.ts';
 /** Evaluates the shared adapter of a round and records in the journal that it has done so. */
 export type FollowRound = (adapter: NamedTensors, round: number) => AsyncGenerator<RunEvent, void, void>;
 
-/**
- * Runs all remaining rounds under a coordinator, either in this process or in a separate server. The shared adapter is kept in the
- * context's state.
- */
+/** Runs all remaining rounds as a study, in this process or on child processes. The shared adapter is kept in the context's state. */
 export type RunRounds = (
   context: RunContext,
   options: SimulateOptions,
@@ -25,8 +22,7 @@ export type SimulationParts = {
   readonly pausePoint?: PausePoint;
   /** A heartbeat that is called during long evaluations, which emit no events until they end. */
   readonly onHeartbeat?: () => void;
-  /** Runs the rounds with the protocol of a study. If it is absent, the hospitals hand their updates directly to a coordinator. */
-  readonly runRounds?: RunRounds | undefined;
+  readonly runRounds: RunRounds;
   /** Fixes the terms that the virtual hospitals approve, before the model reads any of their texts. */
   readonly approveTerms?: (context: RunContext, options: SimulateOptions) => AsyncGenerator<RunEvent, void, void>;
   readonly datasets?: OpenDatasets | null;

@@ -3,15 +3,16 @@
 
 import { toHex } from '../../security/attestation/bytes.ts';
 import { expectDefined } from '../../common/base/expect.ts';
+import { sumBy } from '../../common/base/sums.ts';
 import { EngineLender } from '../../ml/engine/remote/engine-lender.ts';
 import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
 import { simulatedMeasurement } from '../../federation/server/evidence/simulated.ts';
 import { executorToLend } from '../../ml/training/activations/activation-cache.ts';
 import { withVectors } from '../../ml/training/activations/shared-activations.ts';
-import { endRound } from './end-round.ts';
+import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { FaultSchedule } from './faults.ts';
 import type { Placement } from './placement.ts';
-import { placeOf, ProcessFederation, type AlreadyReported } from './process-federation.ts';
+import { placeOf, ProcessFederation, type AlreadyReported, type CompletedRound } from './process-federation.ts';
 import { OrderedTurns } from './ordered-turns.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
@@ -93,21 +94,19 @@ async function* remainingRounds(
       // The server is about to load its layers, and this process needs none until the test.
       if (awaitsEvaluation && federation.hasAllStates) await prepared.releaseEngine();
       if (event.kind !== 'round-completed') {
-        yield* context.emit(event);
+        yield* event.kind === 'states' ? context.progress(event) : context.emit(event);
         if (isContribution(event)) {
           contributed.push(event);
           await context.journal();
         }
         continue;
       }
-      const { adapter } = event;
       const exchange = event.exchange.map((rest) => addExchange(rest, contributed));
       contributed = [];
-      const { round, hospitals: counted, loss } = event.event;
-      yield* endRound(context, { round, hospitals: counted, loss, exchange }, adapter, null, event.evaluation);
+      yield* endRound(context, { ...event, exchange }, options.rounds);
       const endTurn = await turns.of(ownTurn).take();
       try {
-        yield* followRound(adapter, event.event.round);
+        yield* followRound(event.adapter, event.event.round);
       } finally {
         endTurn();
       }
@@ -117,6 +116,35 @@ async function* remainingRounds(
         yield* context.emit({ kind: 'status', ...line });
     yield* schedule?.conclusions(context, federation) ?? [];
   }
+}
+
+/** Records the end of a round. From then on the run relies on the round's result. */
+async function* endRound(
+  context: RunContext,
+  { event: { round, hospitals, loss }, adapter, exchange, evaluation }: CompletedRound,
+  rounds: number,
+): AsyncGenerator<RunEvent, void, void> {
+  const { state, prepared } = context;
+  const ended: RunEvent = {
+    kind: 'round',
+    rounds,
+    round,
+    hospitals,
+    loss,
+    seconds: context.seconds - (state.roundSince ?? 0),
+    bytesUp: sumBy(exchange, ({ bytesUp }) => bytesUp),
+    bytesDown: sumBy(exchange, ({ bytesDown }) => bytesDown),
+    exchange: [...exchange],
+  };
+  // Recording fails if the round trained on people who have since been withdrawn. Once recorded, the round is final.
+  await context.record(ended);
+  prepared.registered?.roundTrained(round, adapterHash(adapter));
+  state.shared = { round, adapter };
+  state.unfollowedRound = round;
+  state.serverEvaluation = prepared.usesServerEvaluation ? evaluation : null;
+  state.roundSince = context.seconds;
+  await context.journal();
+  yield ended;
 }
 
 type Contribution = Extract<RunEvent, { kind: 'contribution' }>;
@@ -134,15 +162,17 @@ function alreadyReported(events: readonly RunEvent[]): AlreadyReported {
   const steps = new Map<string, number>();
   const evaluations = new Set<string>();
   const contributions = new Set<string>();
+  const restarts = new Set<string>();
   let rounds = 0;
   for (const event of events) {
     if (event.kind === 'round') rounds = event.round;
     if (event.kind === 'contribution') contributions.add(placeOf(event.round, event.hospital));
+    if (event.kind === 'warning' && event.code === 'begun-again') restarts.add(event.message);
     if (!('setting' in event) || event.setting !== 'federated' || event.hospital === null || event.round === null)
       continue;
     const place = placeOf(event.round, event.hospital);
-    if (event.kind === 'step') steps.set(place, (steps.get(place) ?? 0) + 1);
+    if (event.kind === 'step') steps.set(place, event.step);
     else evaluations.add(place);
   }
-  return { steps, evaluations, contributions, rounds };
+  return { steps, evaluations, contributions, restarts, rounds };
 }

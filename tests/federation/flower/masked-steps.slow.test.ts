@@ -12,7 +12,7 @@ import { termsHash } from '../../../src-enclave/security/channel/invitation.ts';
 import { membershipOf } from '../../../src-enclave/security/channel/membership.ts';
 import { memoryTransport } from '../../../src-enclave/security/channel/transport.ts';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
-import { runFederation } from '../../../src-enclave/federation/local/local-federation.ts';
+import { runFederation } from '../../support/federation/local-federation.ts';
 import { maskingOf } from '../../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
 import { takingPart } from '../../support/federation/taking-part.ts';
 import type { Stepping } from '../../../src-enclave/federation/participants/fedsgd-participant.ts';

@@ -9,7 +9,6 @@ import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-opt
 import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { isSecure } from '../../../src-enclave/common/wire/aggregation-rule.ts';
 import { chosenOptions } from '../../../src-enclave/workflows/runs/plan/chosen-options.ts';
-import { simulate } from '../../../src-enclave/workflows/simulation/simulate.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const parse = (flags: GivenFlags) => parseSimulateOptions(flags, { cores: 1, storeRoot: '' });
@@ -58,10 +57,8 @@ it('lets the user’s sample, model and channel, and the linear extractor, overr
   expect(parse({ demo: true, task: 'fields', data: 'a.csv', text: 'a', label: 'b' }).model).toBe('minilm-med');
 });
 
-it('refuses a protection that was asked for and cannot be applied', async () => {
+it('refuses a protection that was asked for and cannot be applied', () => {
   expect(() => parse({ demo: true, secureAggregation: true, hospitals: '2' })).toThrow(/hospitals/);
-  const inOneProcess = simulate(parse({ channel: 'pad' }), new AbortController().signal);
-  await expect(inOneProcess.next()).rejects.toThrow(/no connections to encrypt/);
 });
 
 it('adds no protection to a run of an earlier release', async () => {

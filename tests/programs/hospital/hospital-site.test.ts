@@ -47,7 +47,6 @@ it('a hospital applies the stricter of the terms’ ε and its own, over all rou
   // 2 passes in steps of 4 of 20 people.
   expect(first?.privacy).toMatchObject({ steps: 10, sampleRate: 0.2 });
   expect(last?.privacy).toEqual(first?.privacy);
-  expect(rounds[1]?.spent).toMatchObject({ party: hospital, steps: 20, sampleRate: 0.2 });
   const all = { noiseMultiplier: 0, sampleRate: 1, ...first?.privacy, steps: 30 };
   expect(privacyLossEpsilon([all], 1e-4)).toBeLessThanOrEqual(2);
   expect(privacyLossEpsilon([all], 1e-4)).toBeGreaterThan(1.99);

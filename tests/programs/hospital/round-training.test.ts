@@ -37,7 +37,7 @@ it('evaluates its local model also if the previous process was killed just after
   const adapter = splitParameters(layout, someParameters(session.definition));
   const told: string[] = [];
   const end = async (isCrashing: boolean) => {
-    const running = training(isCrashing)({ round: 1, adapter, options, spent: null });
+    const running = training(isCrashing)({ round: 1, adapter, options });
     for (;;) {
       const next = await running.next();
       if (next.done === true) return expectDefined(next.value, 'trainer');
@@ -80,7 +80,7 @@ it('gives only one update per round with differential privacy, however the round
         withSession: (work) => work(session),
       },
       { step: () => null, after: async function* () {} },
-    )({ round, adapter: adapterOf(seed), options, spent: null });
+    )({ round, adapter: adapterOf(seed), options });
     for (;;) {
       const next = await running.next();
       if (next.done === true) return next.value && adapterHash(splitParameters(layout, next.value.parameters));

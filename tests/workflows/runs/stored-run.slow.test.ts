@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { resolveRunOptions, simulateSchema } from '../../../src-enclave/common/options/run-options.ts';
 import { openStoredRun } from '../../../src-enclave/workflows/runs/folder/stored-run.ts';
-import { simulate } from '../../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from '../../support/simulate-here.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { wardNotes } from '../../support/ward-notes.ts';
@@ -19,7 +19,7 @@ it('opens a simulated classifier from its journal, even if its cloister.json is 
     const surroundings = { cores: 1, storeRoot: join(folder, 'store/models'), given: Object.keys(given) };
     return resolveRunOptions('simulate', simulateSchema.parse(given), surroundings);
   };
-  for await (const event of simulate(optionsWith({ out: run }), new AbortController().signal))
+  for await (const event of simulateHere(optionsWith({ out: run }), new AbortController().signal))
     expect(event.kind).toBeDefined();
   writeFileSync(join(run, 'adapter/cloister.json'), '{');
 

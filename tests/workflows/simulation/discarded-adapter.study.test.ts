@@ -6,8 +6,8 @@ import { expect, it } from 'vitest';
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import { closingTable } from '../../../src-enclave/programs/cli/train/closing-table.ts';
 import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
-import { createProtocolRounds } from '../../../src-enclave/programs/desktop/simulation/protocol-rounds.ts';
-import { simulate } from '../../../src-enclave/workflows/simulation/simulate.ts';
+import { createProtocolRounds } from '../../../src-enclave/programs/desktop/runs/protocol-rounds.ts';
+import { simulateHere } from '../../support/simulate-here.ts';
 import { inFolder, runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
 import { collect } from '../../support/collect.ts';
@@ -42,11 +42,11 @@ it.each([
 async function expectSameScore(mode: string): Promise<void> {
   const folder = await workplace();
   const line = `${flags} ${mode} --hospitals 2 --rounds 2 --partition iid`;
-  const scored = async (out: string, parts: Parameters<typeof simulate>[2]) => {
+  const scored = async (out: string, parts: Parameters<typeof simulateHere>[2]) => {
     const options = parseSimulateOptions({ ...flagsOf(line), local: false, out }, { cores: 1, storeRoot: folder });
     const events = await inFolder(
       folder,
-      async () => await collect(simulate(options, new AbortController().signal, parts)),
+      async () => await collect(simulateHere(options, new AbortController().signal, parts)),
     );
     return events.find((event) => event.kind === 'result')?.federated;
   };
@@ -81,7 +81,7 @@ it.each(['--together steps', '--method split'])(
       { cores: 1, storeRoot: folder, datasetTask: 'classification' },
     );
     const parts = { ...createProtocolRounds(), datasets: service.open };
-    const events = await collect(simulate(options, new AbortController().signal, parts));
+    const events = await collect(simulateHere(options, new AbortController().signal, parts));
     expect(events.at(-1)).toMatchObject({
       federated: { fineTuning: 'discarded', discardedAdapter: { auroc: expect.any(Number) } },
     });

@@ -10,7 +10,7 @@ import type { Contribution } from '../../../src-enclave/ml/aggregation/contribut
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import type { NamedTensors } from '../../../src-enclave/common/base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
-import { runFederation } from '../../../src-enclave/federation/local/local-federation.ts';
+import { runFederation } from '../../support/federation/local-federation.ts';
 import type { Stepping } from '../../../src-enclave/federation/participants/fedsgd-participant.ts';
 import { shapesOf } from '../../../src-enclave/federation/shared/tensor-checks.ts';
 import { sha256OfJson } from '../../../src-enclave/common/base/digest.ts';
@@ -27,7 +27,10 @@ import {
 import { trainerOptions } from '../../../src-enclave/ml/recipe/schedule.ts';
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import type { PreparedRun } from '../../../src-enclave/workflows/runs/prepare/prepared-run.ts';
-import { runCoordinator } from '../../../src-enclave/workflows/simulation/run-coordinator.ts';
+import { systemClock } from '../../../src-enclave/common/base/clock.ts';
+import { openCoordinator } from '../../../src-enclave/federation/coordinators/open-coordinator.ts';
+import { coordinatorPlan } from '../../../src-enclave/federation/server/stepping-plan.ts';
+import { tensorRates } from '../../../src-enclave/ml/training/optimizer/tensor-rates.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { evaluateModel } from '../../../src-enclave/ml/training/evaluation/evaluation.ts';
 import { StepGradients } from '../../../src-enclave/ml/training/federated/step-gradients.ts';
@@ -64,11 +67,27 @@ type Ready = { readonly prepared: PreparedRun; readonly options: SimulateOptions
 const wronged = (rows: readonly EncodedText[]): readonly EncodedText[] =>
   rows.map((row) => ({ ...row, target: classTarget(1 - classOf(row)) }));
 
+function coordinatorOf({ plan, recipe, definition, initial }: PreparedRun, participants: readonly string[]) {
+  const { rounds, aggregation } = expectDefined(plan.federation, 'federation');
+  const initialAdapter = splitParameters(definition.layout, initial);
+  const options = {
+    participants,
+    rounds,
+    quorum: participants.length,
+    planHash: sha256OfJson(plan),
+    initialAdapter,
+    deadlineMs: null,
+    clock: systemClock,
+    aggregation: aggregation === 'fedavg' ? undefined : aggregation,
+  };
+  return openCoordinator(options, coordinatorPlan(recipe, tensorRates(definition, recipe), initialAdapter), null);
+}
+
 async function inSteps({ prepared }: Ready, attack: string | null): Promise<NamedTensors> {
   const { definition, session, plan } = prepared;
   const hospitals = [...expectDefined(prepared.hospitals, 'hospitals')];
   const ids = hospitals.map(([id]) => id);
-  const coordinator = runCoordinator(prepared, ids, { shared: null, coordinator: null });
+  const coordinator = coordinatorOf(prepared, ids);
   const participants = hospitals.map(([id, own], index) => {
     const isHostile = attack !== null && index === hospitals.length - 1;
     const texts = isHostile && attack === 'wrong labels' ? wronged(own) : own;

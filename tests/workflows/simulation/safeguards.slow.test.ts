@@ -8,7 +8,7 @@ import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { train } from '../../../src-enclave/workflows/runs/train.ts';
-import { simulate } from '../../../src-enclave/workflows/simulation/simulate.ts';
+import { simulateHere } from '../../support/simulate-here.ts';
 import { adapterDigest } from '../../support/cli-runs.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 
@@ -70,9 +70,9 @@ function simulation(out: string) {
     local: false,
     compare: true,
   };
-  return simulate({ ...parseSimulateOptions({ ...flags, ...split, out }, machine), ...tooFast }, signal);
+  return simulateHere({ ...parseSimulateOptions({ ...flags, ...split, out }, machine), ...tooFast }, signal);
 }
-const resumed = (resume: string) => simulate(parseSimulateOptions({ resume }, machine), signal);
+const resumed = (resume: string) => simulateHere(parseSimulateOptions({ resume }, machine), signal);
 
 it('restarts the split model and the baseline, and resumes both with the same result', async () => {
   const whole = await eventsOf(simulation(join(root, 'whole')));

@@ -95,10 +95,6 @@ export const trainingFailures = {
     'Dieser Lauf wurde mit mitgelieferten Beispieldaten begonnen und lässt sich nicht mit anderen Daten fortsetzen. Starten Sie einen neuen Lauf.',
   earlyStoppingNeedsValidation:
     'Early Stopping braucht einen Validierungsdatensatz. Verwenden Sie eine Aufteilung, die einen enthält.',
-  processesUnavailable:
-    'Die Krankenhäuser dieses Laufs sind eigene Prozesse, die sich von hier nicht starten lassen. Setzen Sie den Lauf auf der Kommandozeile fort.',
-  padsWithoutConnections:
-    'One-Time-Pads lassen sich nicht verwenden: Die Krankenhäuser laufen hier in einem Prozess und haben keine Verbindungen, die zu verschlüsseln wären. Starten Sie die Simulation ohne sie.',
   predictionsRunning:
     'Für eine andere Datei laufen bereits Vorhersagen. Warten Sie, bis sie fertig sind, oder beenden Sie sie.',
   shieldedStepTooLarge:

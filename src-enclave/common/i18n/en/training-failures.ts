@@ -130,14 +130,6 @@ export const trainingFailures = {
   earlyStoppingNeedsValidation: 'Early stopping needs a validation set. Use a split that has one.',
   earlyStoppingNeedsValidation_terminal:
     '--patience needs a validation set. Use a split that has one, such as --split 80/10/10.',
-  processesUnavailable:
-    'This run’s hospitals are separate processes, which cannot be started from here. Resume the run on the command line.',
-  processesUnavailable_terminal:
-    'This run’s hospitals are separate processes, which cannot be started from here. Resume the run with cloister simulate --resume.',
-  padsWithoutConnections:
-    'One-time pads cannot be used: the hospitals run in one process here, so they have no connections to encrypt. Start the simulation without them.',
-  padsWithoutConnections_terminal:
-    'One-time pads cannot be used: the hospitals run in one process here, so they have no connections to encrypt. Use cloister simulate instead.',
   predictionsRunning: 'Predictions are already running for another file. Wait for them to finish, or stop them.',
   shieldedStepTooLarge:
     'A shielded training step of this size needs more than 4 GB of memory. Choose a smaller model, or lower $t(controls.maxTokens).',

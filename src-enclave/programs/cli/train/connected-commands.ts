@@ -4,6 +4,7 @@ import { flushCompileCache } from 'node:module';
 import { keepHeapFlat } from '../../../common/base/source-program.ts';
 import type { EvaluateOptions } from '../../../common/options/run-options.ts';
 import type { OpenEngine } from '../../../workflows/runs/compute/run-engine.ts';
+import type { RunRounds } from '../../../workflows/simulation/simulation-parts.ts';
 import type { CommandTable } from '../commands.ts';
 
 /** Maps the address of each remote accelerator to the local socket that relays to it. */
@@ -35,18 +36,26 @@ async function logShown(ledger: string, { dataset, study }: EvaluateOptions, row
   });
 }
 
+/** Shielded hospitals run in this process, which owns the accelerators, unless pads or faults need real connections. */
+const runRounds: RunRounds = async function* (context, options, followRound) {
+  const isInMemory = options.shielding !== null && options.channel !== 'pad' && options.faults.length === 0;
+  const rounds = isInMemory
+    ? (await import('../../simulation/memory-placement.ts')).roundsInMemory
+    : (await import('../../../workflows/simulation/process-rounds.ts')).roundsOnProcesses;
+  yield* rounds(context, options, followRound);
+};
+
 /** @param ledger The folder of the audit log. */
 export function connectedCommands(ledger: string, relayed?: Relayed): CommandTable {
   return {
     async *simulate(options, signal, datasets, onReading) {
       const { simulate } = await import('../../../workflows/simulation/simulate.ts');
-      const { roundsOnProcesses } = await import('../../../workflows/simulation/process-rounds.ts');
       const openEngine = await localEngines(ledger, relayed);
       // Node writes its compile cache only at exit. Flush it now, or on the first run the server and every hospital process would each
       // compile the same sources.
       flushCompileCache();
       keepHeapFlat();
-      yield* simulate(options, signal, { runRounds: roundsOnProcesses, datasets, openEngine, onReading });
+      yield* simulate(options, signal, { runRounds, datasets, openEngine, onReading });
     },
     async *train(options, signal, datasets, onReading) {
       const { train } = await import('../../../workflows/runs/train.ts');

@@ -4,10 +4,6 @@ import { z } from 'zod';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
-import {
-  coordinatorStateSchema,
-  type CoordinatorSnapshot,
-} from '../../../federation/coordinators/coordinator-snapshot.ts';
 import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
 import { confusionSchema, metricsSchema } from '../../../common/schemas/results/metrics.ts';
 import { decodeStoredFrame, encodeStoredFrame } from '../../../common/wire/tensor-frame.ts';
@@ -15,8 +11,9 @@ import { withReferences, type DeltaFiles } from '../../../federation/shared/spar
 import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
 import type { TrainerSnapshot } from '../../../ml/training/trainer.ts';
 import { initialSafeguards, safeguardFields, type SafeguardState } from '../../../ml/training/safeguards.ts';
+import { migrateJournalHeader } from '../../../migrations/run-journal.ts';
 
-/** A training in progress. `party` identifies it, for example `federated 2 hospital-3`. */
+/** A training in progress. `party` identifies it, for example `localOnly hospital-3`. */
 export type Progress = { readonly party: string; readonly snapshot: TrainerSnapshot };
 
 const resultsSchema = z.object({
@@ -40,8 +37,8 @@ export type RunState = SafeguardState & {
   decision: Decision | null;
   /** The shared adapter after `round` rounds. Null until the shared adapter has been evaluated for the first time. */
   shared: { readonly round: number; readonly adapter: NamedTensors } | null;
-  /** The coordinator's snapshot. Null until its first round has produced any state, or if the coordinator runs in another process. */
-  coordinator: CoordinatorSnapshot | null;
+  /** Nothing reads this. It goes when `finishedState` in run-folder.ts no longer sets it. */
+  coordinator?: null;
   /** The round that has been aggregated but whose shared adapter has not been evaluated yet. Null if there is none. */
   unfollowedRound: number | null;
   /** The server's evaluation of that round, if it replaces the run's own. */
@@ -69,7 +66,6 @@ export function initialRunState(inputsSha256: string): RunState {
     results: { federated: null, localOnly: [], centralised: null },
     decision: null,
     shared: null,
-    coordinator: null,
     unfollowedRound: null,
     serverEvaluation: null,
     progress: null,
@@ -83,20 +79,15 @@ const headerSchema = z.object({
   eventsBytes: z.int().nonnegative(),
   inputsSha256: z.string(),
   seconds: z.number(),
-  peakMemoryBytes: z.number().default(0),
-  roundSince: z.number().nullable().default(null),
+  peakMemoryBytes: z.number(),
+  roundSince: z.number().nullable(),
   isFinished: z.boolean(),
   ...safeguardFields,
   results: resultsSchema,
-  decision: decisionSchema.nullable().default(null),
-  /** Absent in journals of earlier releases, where it is derived from the coordinator's state. */
-  sharedRound: z.int().nonnegative().nullable().optional(),
-  coordinator: coordinatorStateSchema.nullable(),
-  unfollowedRound: z.int().nullable().default(null),
-  serverEvaluation: z
-    .object({ metrics: metricsSchema, confusion: confusionSchema.nullable() })
-    .nullable()
-    .default(null),
+  decision: decisionSchema.nullable(),
+  sharedRound: z.int().nonnegative().nullable(),
+  unfollowedRound: z.int().nullable(),
+  serverEvaluation: z.object({ metrics: metricsSchema, confusion: confusionSchema.nullable() }).nullable(),
   progress: z.object({ party: z.string(), step: z.int(), lossSum: z.number() }).nullable(),
 });
 
@@ -104,18 +95,12 @@ const flat = (values: Float32Array): NamedTensor => ({ shape: [values.length], v
 
 /** Serialises a state, as the parts of a journal entry. */
 export function encodeRunState(state: RunState): readonly Uint8Array[] {
-  const { shared, coordinator, progress } = state;
+  const { shared, progress } = state;
   const tensors = new Map<string, NamedTensor>();
   const put = (prefix: string, named: NamedTensors): void => {
     for (const [name, tensor] of named) tensors.set(`${prefix}/${name}`, tensor);
   };
-  // The coordinator's adapter is the same as the shared one, so it is stored only once.
   if (shared) put('adapter', withReferences(shared.adapter));
-  if (coordinator) {
-    for (const [participant, contribution] of coordinator.contributions)
-      put(`contribution/${participant}`, contribution);
-    put('memory', coordinator.memory ?? new Map());
-  }
   if (progress) {
     const { parameters, firstMoment, secondMoment } = progress.snapshot;
     put(
@@ -145,7 +130,6 @@ export function encodeRunState(state: RunState): readonly Uint8Array[] {
     results: state.results,
     decision: state.decision,
     sharedRound: shared?.round ?? null,
-    coordinator: coordinator?.state ?? null,
     unfollowedRound: state.unfollowedRound,
     serverEvaluation: state.serverEvaluation,
     progress: progress
@@ -162,7 +146,7 @@ export function encodeRunState(state: RunState): readonly Uint8Array[] {
 export function decodeRunState(bytes: Uint8Array, deltas?: DeltaFiles): RunState {
   try {
     const { message, tensors } = decodeStoredFrame(bytes);
-    const header = headerSchema.parse(message);
+    const header = headerSchema.parse(migrateJournalHeader(message));
     const take = (prefix: string): NamedTensors =>
       new Map(
         [...(tensors ?? [])].flatMap(([name, tensor]) =>
@@ -171,9 +155,8 @@ export function decodeRunState(bytes: Uint8Array, deltas?: DeltaFiles): RunState
       );
     const trainer = take('trainer');
     const array = (name: string): Float32Array => expectDefined(trainer.get(name), name).values;
-    const { sharedRound, ...kept } = header;
+    const { sharedRound: round, ...kept } = header;
     const adapter = deltas?.attach(take('adapter')) ?? take('adapter');
-    const round = sharedRound === undefined ? (header.coordinator?.round ?? 1) - 1 : sharedRound;
     return {
       ...kept,
       shared: round === null || adapter.size === 0 ? null : { round, adapter },
@@ -184,14 +167,6 @@ export function decodeRunState(bytes: Uint8Array, deltas?: DeltaFiles): RunState
         thresholds: tensors?.get(`fold thresholds/${fold}`)?.values,
       })),
       best: take('best').get('parameters')?.values ?? null,
-      coordinator: header.coordinator && {
-        state: header.coordinator,
-        adapter,
-        memory: take('memory'),
-        contributions: new Map(
-          header.coordinator.receipts.map(({ participant }) => [participant, take(`contribution/${participant}`)]),
-        ),
-      },
       progress: header.progress && {
         party: header.progress.party,
         snapshot: {

@@ -21,7 +21,7 @@ import type { SiteNoise } from '../../../federation/local/site-noise.ts';
 import type { Recipe } from '../../../ml/recipe/recipe.ts';
 
 /** The name of the party that adds the noise in split training, where the server trains the layers after the cut. */
-export const serverParty = 'server';
+const serverParty = 'server';
 
 /** @throws Failure option-invalid if per-person gradients cannot be computed for this adapter. */
 export function expectDpCompatible(definition: ModelDefinition): void {

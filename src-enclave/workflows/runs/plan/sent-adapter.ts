@@ -52,17 +52,21 @@ export const sentWhole = (adapter: NamedTensors): SentAdapter => ({
   terms: { initialAdapter: adapterHash(adapter), adapterBytes: encodeTensorFrame(null, adapter).length },
 });
 
+/** Returns the adapter that round 1 starts from. */
+export function initialTensorsOf(definition: Trained, initial: Float32Array, start: Start): NamedTensors {
+  const detached = detachedNames(definition, start);
+  return new Map(
+    definition.layout.entries.map(({ name, shape, offset, length }) => [
+      name,
+      detached.has(name) ? referenceTo(shape) : { shape, values: initial.slice(offset, offset + length) },
+    ]),
+  );
+}
+
 /** Returns the adapter that round 1 starts from, and what the terms say about it. */
 export function initialAdapterOf(definition: Trained, initial: Float32Array, start: Start): SentAdapter {
   const detached = detachedNames(definition, start);
-  const { adapter, terms } = sentWhole(
-    new Map(
-      definition.layout.entries.map(({ name, shape, offset, length }) => [
-        name,
-        detached.has(name) ? referenceTo(shape) : { shape, values: initial.slice(offset, offset + length) },
-      ]),
-    ),
-  );
+  const { adapter, terms } = sentWhole(initialTensorsOf(definition, initial, start));
   const deltaBytes = bytesOf(definition, (name) => detached.has(name));
   return { adapter, terms: { ...terms, ...(deltaBytes > 0 && { deltaBytes }) } };
 }

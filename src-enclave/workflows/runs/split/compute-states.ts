@@ -3,56 +3,38 @@
 
 import { randomBytes } from 'node:crypto';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
-import type { HiddenStates, CutExamples, Offer } from '../../../federation/server/hidden-states.ts';
+import type { HiddenStates, CutExamples } from '../../../federation/server/hidden-states.ts';
 import { nameOfSealed, sealRecords } from '../../../security/storage/sealed-records.ts';
 import { bytesOfStates, numberPeople, partsOf, type CutOptions } from '../../../ml/training/activations/cut-parts.ts';
 import { computePart } from '../../../ml/training/activations/front-model.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { RunContext } from '../run-context.ts';
 
-type Sent = { readonly offer: Offer; readonly bytes: number; readonly examples: number };
-
-/**
- * @param hospitals The training texts of each hospital, by hospital name.
- * @param heldOutOf Returns the validation texts of the hospital with this index.
- */
+/** @param name The name under which the states are cached and their progress is reported. */
 export async function* computeStates(
   context: Pick<RunContext, 'prepared' | 'signal' | 'progress'>,
   cache: HiddenStates,
-  split: Omit<CutOptions, 'batchSize'>,
-  batchSize: number,
-  hospitals: ReadonlyMap<string, readonly EncodedText[]>,
-  heldOutOf: (place: number) => readonly EncodedText[] = () => [],
-): AsyncGenerator<RunEvent, CutExamples & { readonly sent: ReadonlyMap<string, Sent> }, void> {
+  options: CutOptions,
+  name: string,
+  texts: readonly EncodedText[],
+): AsyncGenerator<RunEvent, CutExamples, void> {
   const { prepared, signal } = context;
   const { session, initial } = prepared;
   const width = session.definition.config.hiddenSize;
-  const bytesOf = (texts: readonly EncodedText[]): number => bytesOfStates(texts, width, split.format);
-  const totalBytes = bytesOf([...hospitals.values()].flatMap((texts, place) => [...texts, ...heldOutOf(place)]));
-  const sent = new Map<string, Sent>();
+  const totalBytes = bytesOfStates(texts, width, options.format);
   let doneBytes = 0;
-  for (const [place, [hospital, texts]] of [...hospitals].entries()) {
-    yield* context.progress({ kind: 'states', hospital, doneBytes, totalBytes });
-    const key = randomBytes(32);
-    const parts: string[] = [];
-    const options = { ...split, batchSize, people: (prepared.plan.privacy ?? split.linear) && numberPeople(texts) };
-    let bytes = 0;
-    await cache.missing(hospital, { key, parts });
-    for (const { texts: part, isHeldOut } of partsOf(
-      { trained: texts, heldOut: heldOutOf(place) },
-      width,
-      split.format,
-    )) {
-      const { about, records } = await computePart(session, part, initial, { ...options, isHeldOut }, signal);
-      const sealed = sealRecords(key, about, records);
-      parts.push(nameOfSealed(key, sealed));
-      await cache.keep(hospital, { key, parts }, sealed);
-      bytes += sealed.length;
-      doneBytes += bytesOf(part);
-      yield* context.progress({ kind: 'states', hospital, doneBytes, totalBytes });
-    }
-    sent.set(hospital, { offer: { key, parts }, bytes, examples: texts.length });
+  yield* context.progress({ kind: 'states', hospital: name, doneBytes, totalBytes });
+  const key = randomBytes(32);
+  const parts: string[] = [];
+  const people = prepared.plan.privacy && numberPeople(texts);
+  await cache.missing(name, { key, parts });
+  for (const { texts: part } of partsOf({ trained: texts, heldOut: [] }, width, options.format)) {
+    const { about, records } = await computePart(session, part, initial, { ...options, people }, signal);
+    const sealed = sealRecords(key, about, records);
+    parts.push(nameOfSealed(key, sealed));
+    await cache.keep(name, { key, parts }, sealed);
+    doneBytes += bytesOfStates(part, width, options.format);
+    yield* context.progress({ kind: 'states', hospital: name, doneBytes, totalBytes });
   }
-  const offers = new Map([...sent].map(([hospital, { offer }]) => [hospital, offer]));
-  return { sent, ...(await cache.examples(offers, split.cut)) };
+  return await cache.examples(new Map([[name, { key, parts }]]), options.cut);
 }

@@ -1,24 +1,44 @@
-// Places a simulation's server and hospitals in the app's enclave, which can start no process and open no connection. The user may falsify
+// Places a simulation's server and hospitals in the run's own process, without a child process or a connection. The app's user may falsify
 // the server's evidence. The hospitals are not told of that: their own verifier has to notice it.
 
 import { EventEmitter, once } from 'node:events';
-import { expectDefined } from '../../../common/base/expect.ts';
-import { cancellation, hasCode } from '../../../common/base/failure.ts';
-import type { RunLinks, Tampering } from '../../../common/schemas/results/run-links.ts';
-import type { HospitalEvent } from '../../../common/schemas/study/hospital-events.ts';
-import type { RunContext } from '../../../workflows/runs/run-context.ts';
-import { falseEvidence } from '../../../workflows/simulation/false-evidence.ts';
-import { openMemoryServer, type MemoryServer } from '../../../workflows/simulation/memory-server.ts';
-import type { Placement, RunningHospital, VirtualHospital } from '../../../workflows/simulation/placement.ts';
-import type { SimulatedStudy } from '../../../workflows/simulation/simulated-study.ts';
-import { openGranted, type GrantedDataset } from '../../hospital/data-questions.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import { cancellation, hasCode } from '../../common/base/failure.ts';
+import type { SimulateOptions } from '../../common/options/run-options.ts';
+import { createSerialQueue } from '../../common/base/serial-queue.ts';
+import { noLinks, type RunLinks, type Tampering } from '../../common/schemas/results/run-links.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import type { Outlier } from '../../federation/coordinators/coordinator-snapshot.ts';
+import { noiseKeyIn } from '../../security/privacy/noise-key.ts';
+import type { RunContext } from '../../workflows/runs/run-context.ts';
+import { falseEvidence } from '../../workflows/simulation/false-evidence.ts';
+import { openMemoryServer, type MemoryServer } from '../../workflows/simulation/memory-server.ts';
+import type { Placement, RunningHospital, VirtualHospital } from '../../workflows/simulation/placement.ts';
+import type { SimulatedStudy } from '../../workflows/simulation/simulated-study.ts';
+import type { FollowRound, RunRounds } from '../../workflows/simulation/simulation-parts.ts';
+import { studyRounds } from '../../workflows/simulation/study-rounds.ts';
+import { openGranted, type GrantedDataset } from '../hospital/data-questions.ts';
 import { LinkWatch } from './link-watch.ts';
 import { runInMemory, type MemoryHospital } from './memory-hospital.ts';
+
+type MemoryOptions = {
+  /** The last stored state of the connections, whose totals a resumed run continues. */
+  readonly links?: RunLinks | undefined;
+  /** True if the server of a split model opens an engine on the CPU, as a real one does. Otherwise it trains on the run's engine. */
+  readonly hasServerEngine?: boolean;
+};
+
+/** Runs the rounds of a simulation in this process, on one engine. */
+export const roundsInMemory: RunRounds = (context, options, followRound) =>
+  new MemoryPlacement(context).rounds(options, followRound);
 
 export class MemoryPlacement implements Placement {
   readonly #context: RunContext;
   readonly #watch: LinkWatch;
   readonly #changes = new EventEmitter().setMaxListeners(0);
+  readonly #hasServerEngine: boolean;
+  /** The run, the server and the hospitals take turns to compute, because an engine's next program overwrites its gradients. */
+  readonly #inTurn = createSerialQueue();
   #server: MemoryServer | null = null;
   /** The registered dataset is decrypted once for all hospitals, each of which takes its own rows from it. */
   #dataset: Promise<GrantedDataset> | null = null;
@@ -26,11 +46,11 @@ export class MemoryPlacement implements Placement {
   #restorations = 0;
   /** How often the server has presented false evidence. */
   #forgeries = 0;
-  #isHeld = false;
 
-  constructor(context: RunContext, earlier: RunLinks) {
+  constructor(context: RunContext, { links = noLinks, hasServerEngine = false }: MemoryOptions = {}) {
     this.#context = context;
-    this.#watch = new LinkWatch(earlier);
+    this.#watch = new LinkWatch(links);
+    this.#hasServerEngine = hasServerEngine;
   }
 
   get isServing(): boolean {
@@ -49,24 +69,24 @@ export class MemoryPlacement implements Placement {
     this.#changes.emit('change');
   }
 
-  /** Keeps the hospitals and the server from training during `work`, which may include a pause. */
-  async *holding<Event>(work: AsyncGenerator<Event, void, void>): AsyncGenerator<Event, void, void> {
-    this.#isHeld = true;
-    try {
-      yield* work;
-    } finally {
-      this.#isHeld = false;
-      this.#changes.emit('change');
-    }
+  rounds(options: SimulateOptions, followRound: FollowRound): ReturnType<RunRounds> {
+    return studyRounds({ placement: this, schedule: null }, this.#context, options, (adapter, round) =>
+      this.#holding(followRound(adapter, round)),
+    );
   }
 
-  async startServer(study: SimulatedStudy): Promise<void> {
-    const { storeRoot, threads, hasChosenThreads } = this.#context.options;
+  async startServer(study: SimulatedStudy, onOutlier: (outlier: Outlier) => void): Promise<void> {
+    const { options, prepared, folder, onHeartbeat } = this.#context;
+    const { storeRoot, threads, hasChosenThreads } = options;
+    const { definition, executor } = prepared;
+    const borrowed = { definition, executor, onHeartbeat, noiseKey: () => noiseKeyIn(folder.path) };
     this.#server = await openMemoryServer(study, {
       storeRoot,
       threads,
       hasChosenThreads,
-      mayCompute: () => this.#mayCompute(),
+      ...(!this.#hasServerEngine && { borrowed }),
+      inTurn: this.#inTurn,
+      onOutlier,
       makeEvidence: async (reportData) => {
         if (this.#tampering !== null) this.#forgeries++;
         return falseEvidence(this.#tampering ?? 'honest', reportData);
@@ -81,10 +101,7 @@ export class MemoryPlacement implements Placement {
       ...hospital,
       openData: async () =>
         await (this.#dataset ??= openGranted(expectDefined(hospital.data, 'registered dataset').grantTo)),
-      compute: async (request) => {
-        await this.#mayCompute();
-        return await hospital.compute(request);
-      },
+      compute: (request) => this.#inTurn(() => hospital.compute(request)),
       onBytes: (up, down) => {
         hospital.onBytes(up, down);
         this.#watch.count(name, up, down);
@@ -110,8 +127,14 @@ export class MemoryPlacement implements Placement {
     await this.#watch.read();
   }
 
-  async #mayCompute(): Promise<void> {
-    while (this.#isHeld) await once(this.#changes, 'change');
+  /** Keeps the hospitals and the server from training during `work`, which may include a pause. */
+  async *#holding<Event>(work: AsyncGenerator<Event, void, void>): AsyncGenerator<Event, void, void> {
+    const endTurn = await new Promise<() => void>((begin) => void this.#inTurn(() => new Promise<void>(begin)));
+    try {
+      yield* work;
+    } finally {
+      endTurn();
+    }
   }
 
   /** Runs a hospital. One that refuses falsified evidence ends, as in a real study, and is started again when the evidence is restored. */

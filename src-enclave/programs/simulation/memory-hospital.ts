@@ -1,14 +1,14 @@
 // Runs a virtual hospital in this process with the code of a real one. It supplies what a study process gets from its parent.
 
-import { expectDefined } from '../../../common/base/expect.ts';
-import type { AskLender } from '../../../ml/engine/remote/remote-executor.ts';
-import { unlessCancelled } from '../../../ml/engine/unless-cancelled.ts';
-import type { MemoryServer } from '../../../workflows/simulation/memory-server.ts';
-import type { VirtualHospital } from '../../../workflows/simulation/placement.ts';
-import { grantedKey, type DataQuestions } from '../../hospital/data-questions.ts';
-import type { Connect } from '../../hospital/hospital-connection.ts';
-import { runHospital } from '../../hospital/hospital-enclave.ts';
-import { failureOf } from '../../hospital/relay-pipe.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import type { AskLender } from '../../ml/engine/remote/remote-executor.ts';
+import { unlessCancelled } from '../../ml/engine/unless-cancelled.ts';
+import type { MemoryServer } from '../../workflows/simulation/memory-server.ts';
+import type { VirtualHospital } from '../../workflows/simulation/placement.ts';
+import { grantedKey, type DataQuestions } from '../hospital/data-questions.ts';
+import type { Connect } from '../hospital/hospital-connection.ts';
+import { runHospital } from '../hospital/hospital-enclave.ts';
+import { failureOf } from '../hospital/relay-pipe.ts';
 
 export type MemoryHospital = VirtualHospital & Pick<DataQuestions, 'openData'>;
 

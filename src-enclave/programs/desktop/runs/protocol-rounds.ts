@@ -1,5 +1,6 @@
-// Runs the rounds of the app's simulations with the protocol of a real study, and adds `links` events to the run's own. They are emitted
-// twice a second while something changes, and stored after each round.
+// Runs the rounds of the app's simulations. Those that show the study's protocol get `links` events besides the run's own, which are emitted
+// twice a second while something changes, and stored after each round. The code of the server and the hospitals is loaded only when a
+// simulation needs it, so that it does not delay the app's start.
 
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -7,7 +8,7 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import { noLinks, type Tampering } from '../../../common/schemas/results/run-links.ts';
 import type { RunRounds, SimulationParts } from '../../../workflows/simulation/simulation-parts.ts';
-import type { MemoryPlacement } from './memory-placement.ts';
+import type { MemoryPlacement } from '../../simulation/memory-placement.ts';
 
 const reportEveryMs = 500;
 
@@ -57,29 +58,30 @@ async function* withLinks(
   }
 }
 
+/** Runs the rounds of a simulation whose connections are not shown, such as a part of a comparison. */
+export const roundsWithoutLinks: RunRounds = async function* (...run) {
+  const { roundsInMemory } = await import('../../simulation/memory-placement.ts');
+  yield* roundsInMemory(...run);
+};
+
 export function createProtocolRounds(): ProtocolRounds {
   const placements = new Map<string, MemoryPlacement>();
   return {
     approveTerms: async function* (context, options) {
-      // The code of the server and the hospitals is loaded here, so that it does not delay the app's start.
       const { studyOfRun } = await import('../../../workflows/simulation/study-rounds.ts');
-      const { LinkWatch } = await import('./link-watch.ts');
+      const { LinkWatch } = await import('../../simulation/link-watch.ts');
       const watch = new LinkWatch(noLinks);
       watch.begin(await studyOfRun(context, options));
       yield* context.emit({ kind: 'links', links: await watch.read() });
     },
     runRounds: async function* (context, options, followRound) {
-      const { MemoryPlacement: Placement } = await import('./memory-placement.ts');
-      const { studyRounds } = await import('../../../workflows/simulation/study-rounds.ts');
+      const { MemoryPlacement: Placement } = await import('../../simulation/memory-placement.ts');
       const stored = (await context.folder.events()).findLast((event) => event.kind === 'links');
-      const placement = new Placement(context, stored?.links ?? noLinks);
-      const rounds = studyRounds({ placement, schedule: null }, context, options, (adapter, round) =>
-        placement.holding(followRound(adapter, round)),
-      );
+      const placement = new Placement(context, { links: stored?.links, hasServerEngine: true });
       const id = basename(context.folder.path);
       placements.set(id, placement);
       try {
-        yield* withLinks(rounds, placement, (event) => context.record(event));
+        yield* withLinks(placement.rounds(options, followRound), placement, (event) => context.record(event));
       } finally {
         placements.delete(id);
       }

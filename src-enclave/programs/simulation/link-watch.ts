@@ -1,12 +1,12 @@
 // Accumulates what the hospitals of a simulation report about their connections: verdicts, disclosures, bytes and pad positions.
 
-import { readPadBookStatus } from '../../../security/channel/pad-book.ts';
-import type { HospitalLink, RunLinks } from '../../../common/schemas/results/run-links.ts';
-import type { LoggedDisclosure } from '../../../common/schemas/study/disclosures.ts';
-import type { HospitalEvent } from '../../../common/schemas/study/hospital-events.ts';
-import { updateKinds } from '../../../workflows/simulation/observed-protections.ts';
-import type { SimulatedPads } from '../../../workflows/simulation/simulated-pads.ts';
-import type { SimulatedStudy } from '../../../workflows/simulation/simulated-study.ts';
+import { readPadBookStatus } from '../../security/channel/pad-book.ts';
+import type { HospitalLink, RunLinks } from '../../common/schemas/results/run-links.ts';
+import type { LoggedDisclosure } from '../../common/schemas/study/disclosures.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import { updateKinds } from '../../workflows/simulation/observed-protections.ts';
+import type { SimulatedPads } from '../../workflows/simulation/simulated-pads.ts';
+import type { SimulatedStudy } from '../../workflows/simulation/simulated-study.ts';
 
 export class LinkWatch {
   #links: RunLinks;

@@ -1,19 +1,22 @@
-// Runs a coordinator and all its hospitals in this process over in-memory transports, for simulations and tests. Hospitals run one at a
+// Runs a coordinator and all its hospitals in this process over in-memory transports, without a study's server. Hospitals run one at a
 // time, always the first that can make progress, so the result does not depend on timing or load. The run can be stopped at any event, and
 // a restored coordinator continues with the hospitals that have not contributed.
 
-import { expectDefined } from '../../common/base/expect.ts';
-import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import type { CoordinatorEvent, CoordinatorStep } from '../coordinators/coordinator-step.ts';
-import type { AnyCoordinator } from '../coordinators/open-coordinator.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import type { NamedTensors } from '../../../src-enclave/common/base/named-tensors.ts';
+import type {
+  CoordinatorEvent,
+  CoordinatorStep,
+} from '../../../src-enclave/federation/coordinators/coordinator-step.ts';
+import type { AnyCoordinator } from '../../../src-enclave/federation/coordinators/open-coordinator.ts';
 import {
   Participant,
   type ParticipantEvent,
   type ParticipantOptions,
   type TrainingResult,
-} from '../participants/participant.ts';
-import { memoryTransport, type MemoryTransport } from '../../security/channel/transport.ts';
-import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
+} from '../../../src-enclave/federation/participants/participant.ts';
+import { memoryTransport, type MemoryTransport } from '../../../src-enclave/security/channel/transport.ts';
+import type { WarningCode } from '../../../src-enclave/common/schemas/results/warning-code.ts';
 
 export type FederationEvent<TrainingEvent> =
   | CoordinatorEvent
