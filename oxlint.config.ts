@@ -58,19 +58,14 @@ export default defineConfig({
       files: ['src-*/**'],
       rules: { 'cloister/no-task-literal': 'error', 'cloister/no-bare-rename': 'error', 'cloister/layers': 'error' },
     },
-    // The stored fields that `decodeTerms` and `decodePlan` replace are marked as deprecated. Only the code that writes, validates or
+    // The stored fields that `decodePlan` replaces are marked as deprecated. Only the code that writes, validates or
     // decodes them reads them.
     { files: ['src-*/**'], rules: { 'typescript/no-deprecated': ['error', { allow: deprecatedByOthers }] } },
     {
       files: [
         'src-enclave/common/schemas/results/decode-plan.ts',
         'src-enclave/common/schemas/results/run-events.ts',
-        'src-enclave/common/schemas/study/decode-terms.ts',
-        'src-enclave/common/schemas/study/stored-terms.ts',
-        'src-enclave/common/schemas/study/study.ts',
-        'src-enclave/migrations/terms.ts',
         'src-enclave/ml/recipe/stored.ts',
-        'src-enclave/workflows/studies/create-study.ts',
       ],
       rules: { 'typescript/no-deprecated': 'off' },
     },

@@ -44,20 +44,50 @@ const layers: readonly (readonly string[])[] = [
  * layer of its first opener.
  */
 export const openersOf: Readonly<Record<string, readonly string[]>> = {
-  'adapter.ts': ['ml/model/adapters/adapter-files.ts', 'workflows/runs/folder/stored-run.ts'],
+  'adapter.ts': [
+    'ml/model/adapters/adapter-files.ts',
+    'workflows/runs/folder/stored-run.ts',
+    'workflows/runs/provenance/read-lineage.ts',
+    'workflows/runs/release/adapter-facts.ts',
+  ],
+  'app-run.ts': ['programs/desktop/runs/managed-run.ts'],
+  'audit-log.ts': [
+    'data/registry/close-releases.ts',
+    'data/registry/descendants.ts',
+    'data/registry/history/reconcile.ts',
+    'data/registry/privacy-account.ts',
+  ],
+  'checkpoint.ts': ['ml/training/safeguards.ts'],
   'consent-reading.ts': ['data/registry/consent-sources/kept-consent.ts'],
+  'consent-register.ts': ['data/registry/consent/look-up.ts', 'data/registry/consent/plan-change.ts'],
+  'coordinator.ts': ['federation/server/study-database.ts', 'migrations/simulation.ts'],
   'dataset-readers.ts': ['data/registry/dataset-view.ts', 'data/registry/stored-rows.ts'],
   'dataset-split.ts': ['data/registry/dataset-view.ts', 'programs/desktop/papers/paper-service.ts'],
+  'dataset.ts': [
+    'data/registry/additions/import-choices.ts',
+    'data/registry/additions/table-lineage.ts',
+    'data/registry/table/identifying-ids.ts',
+    'data/registry/table/table-values.ts',
+  ],
   'failure.ts': ['common/schemas/results/unfit-model.ts', 'programs/desktop/runs/run-files.ts'],
+  'import-draft.ts': ['data/registry/import-draft.ts'],
+  'model-manifest.ts': ['ml/model/store/model-manifest.ts'],
+  'office-view.ts': ['common/schemas/results/result-model.ts'],
   'passphrase.ts': ['programs/cli/open-hospital.ts'],
-  'predicted-spans.ts': ['data/registry/table/row-reasons.ts'],
+  'patient-hashes.ts': ['data/registry/find-people.ts', 'data/registry/key-spellings.ts'],
+  'predictions.ts': ['data/registry/table/row-reasons.ts', 'workflows/runs/table/detail-columns.ts'],
   'recipe.ts': [
     'common/schemas/study/term-rows.ts',
     'reports/journal/facts-of-run.ts',
     'reports/journal/facts-of-study.ts',
   ],
+  'run-events.ts': ['reports/read-events.ts'],
+  'run-journal.ts': ['workflows/runs/folder/run-state.ts'],
+  'run-split.ts': ['workflows/runs/evaluation/run-split.ts'],
   'run.ts': ['workflows/runs/folder/run-folder.ts'],
-  'terms.ts': ['federation/server/study-server.ts', 'programs/hospital/hospital-enclave.ts'],
+  'simulation.ts': ['workflows/simulation/simulate.ts'],
+  'study-results.ts': ['reports/journal/facts-of-study.ts', 'programs/desktop/papers/paper-service.ts'],
+  'terms.ts': ['common/schemas/study/valid-terms.ts'],
   'vault.ts': ['security/storage/vault-database.ts'],
 };
 

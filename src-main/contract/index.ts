@@ -168,7 +168,12 @@ export {
 export { suggestedModels } from '../../src-enclave/common/schemas/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/common/schemas/results/export-formats.ts';
 export { minTermPeople } from '../../src-enclave/common/wire/linear-sums.ts';
-export { decodeTerms, type StudyRecipe, type StudyTerms } from '../../src-enclave/common/schemas/study/study.ts';
+export {
+  decodeTerms,
+  signedForm,
+  type StudyRecipe,
+  type StudyTerms,
+} from '../../src-enclave/common/schemas/study/study.ts';
 export {
   allowsProbing,
   isUnattested,

@@ -50,7 +50,7 @@ function federationOf(count: number, usesSecureAggregation: boolean): () => Prom
   const plan = steppingPlan({ task: 'pair', rounds: 1, passes: 100, batch: 16, open: [], usesSecureAggregation });
   const study = { participants: ids, rounds: 1, quorum: 3, planHash, initialAdapter, deadlineMs: null, clock };
   const coordinator = openCoordinator({ ...study, aggregation }, { ...plan, rateOf: () => 2e-3 }, null);
-  const terms = { aggregation, hospitals: ids, minimumHospitals: 3 };
+  const terms = { recipe: { federation: { aggregation } }, hospitals: ids, minimumHospitals: 3 };
   let questions: readonly OutgoingFrame[] = [];
   const hospitals = new Map(
     ids.map((participant, stream) => {

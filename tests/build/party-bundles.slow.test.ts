@@ -147,12 +147,14 @@ describe('the server’s bundle', () => {
   });
 
   const linear: SplitLinear = { words: true, revision: revisionFor(smallRecipe.labels), epochs: 1, fitted: [] };
-  const { hasSmallerBatches: _unused, ...splitRecipe } = smallRecipe;
   const split = { cut: 1, format: 'fp32', noise: 0, linear } as const;
 
   it.each<[string, StudyChanges]>([
     ['a study in rounds', { rounds: 1 }],
-    ['a split study with a linear stage', { rounds: 2, recipe: { ...splitRecipe, split, headFirst: true } }],
+    [
+      'a split study with a linear stage',
+      { rounds: 2, recipe: { split, hasSmallerBatches: undefined, headFirst: { words: true } } },
+    ],
   ])('runs %s to completion, with the arguments of the init process', async (_name, changes) => {
     const hospitals = ['ash', 'birch'];
     const study = await makeStudyOnDisk(temporaryFolder(), { hospitals, ...changes });

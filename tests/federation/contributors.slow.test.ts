@@ -21,13 +21,16 @@ import { invited } from '../security/secagg/step-views.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { adapterOf, MaskedFederation, sumOf, ToyHospital, width } from './masked-federation.ts';
 import { planHash } from './toy-federation.ts';
+import { changedTerms } from '../support/federation/changed-terms.ts';
 
 const named = ['ash', 'birch', 'cedar'];
+const secure = { rule: 'mean', secure: true } as const;
 const closed = {
   hospitals: named,
   minimumHospitals: 3,
-  aggregation: { rule: 'mean', secure: true },
+  recipe: { federation: { aggregation: secure } },
 } satisfies SumTerms;
+const limited: SumTerms = { ...closed, recipe: { federation: { aggregation: { ...secure, mostRows: 40 } } } };
 const open: SumTerms = { ...closed, mayAddHospitals: true };
 
 /** Asks these hospitals for one step at weights of zero, so that their sum is only noise. */
@@ -115,7 +118,12 @@ describe('a hospital', () => {
       3, 3, 2,
     ]);
     expect(minContributors({ ...closed, minimumHospitals: 1 }, 'training')).toBe(3);
-    expect(minContributors({ ...closed, minimumHospitals: 2, aggregation: 'fedavg' }, 'training')).toBe(2);
+    expect(
+      minContributors(
+        { ...closed, minimumHospitals: 2, recipe: { federation: { aggregation: 'fedavg' } } },
+        'training',
+      ),
+    ).toBe(2);
   });
 
   it('refuses a step with a member that closed terms do not name', async () => {
@@ -125,7 +133,6 @@ describe('a hospital', () => {
   });
 
   it('keeps its share of a step beside a member that claims more rows than the terms allow', async () => {
-    const limited = { ...closed, aggregation: { ...closed.aggregation, mostRows: 40 } };
     const rows = { ash: 40, birch: 40, cedar: 1e6 };
     const { hospitals } = await step(
       limited,
@@ -137,7 +144,6 @@ describe('a hospital', () => {
   });
 
   it('refuses a round in which the server raises the terms’ limit on rows', async () => {
-    const limited = { ...closed, aggregation: { ...closed.aggregation, mostRows: 40 } };
     await expect(round(limited, { usual: null, mostRows: 41 })).rejects.toThrow(/more rows than the terms permit/);
   });
 });
@@ -183,7 +189,12 @@ it('draws other rows once another hospital has replaced its key, and with it its
 });
 
 describe('the terms shown to a hospital', () => {
-  const pooled = sampleTerms({ ...closed, counts: { results: 'pooled', hidesSmallCounts: true } });
+  const pooled = sampleTerms({
+    hospitals: named,
+    minimumHospitals: 3,
+    aggregation: secure,
+    counts: { results: 'pooled', hidesSmallCounts: true },
+  });
   const said = (...given: Parameters<typeof termRows>): string =>
     renderMessage(termRows(...given).map(({ says }) => says));
   const privacy = { epsilon: 3, delta: 1e-5 };
@@ -191,7 +202,7 @@ describe('the terms shown to a hospital', () => {
   it('say that ε does not hold against the office, which needs no accomplice if it issues the keys', () => {
     const recipe = { ...pooled.recipe, privacy, dpSgd: { sampleRate: 0.25, steps: 120, clipNorm: 1 } };
     const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
-    expect(said({ ...pooled, recipe, steps })).toMatch(
+    expect(said(changedTerms(pooled, { recipe, steps }))).toMatch(
       /read your contribution by itself, and your computer cannot detect this.*\(ε\) then does not hold/,
     );
   });

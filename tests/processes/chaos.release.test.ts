@@ -24,7 +24,7 @@ test.each(ways)(
   'despite injected faults, a study in %s ends with a bit-identical adapter and counts no contribution twice',
   async (_, seeds, way) => {
     const study = await makeStudyOnDisk(temporaryFolder(), { ...choices, ...way });
-    const { hospitals, rounds } = study.terms;
+    const [{ hospitals }, { rounds }] = [study.terms, study.terms.recipe.federation];
     const expected = Array.from({ length: rounds }, (_round, round) =>
       hospitals.map((name) => `${round + 1} ${name}`),
     ).flat();

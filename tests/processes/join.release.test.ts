@@ -356,7 +356,11 @@ describe('cloister study and invite', () => {
     const made = await here(['study', 'pairs', ...words, '--rounds', '4', '--deadline', '3600', '--closed']);
     expect(made.lines[0]).toMatchObject({
       kind: 'result',
-      terms: { id: 'pairs-of-words', rounds: 4, deadlineSeconds: 3600, recipe: { batch: 16, hasSmallerBatches: true } },
+      terms: {
+        id: 'pairs-of-words',
+        deadlineSeconds: 3600,
+        recipe: { batch: 16, hasSmallerBatches: true, federation: { rounds: 4 } },
+      },
     });
     const given = ['--study', 'pairs', '--policy', study.policyFile, '--server', 'wss://study.example:7443'];
     const invited = await here(['invite', ...given, '--hospital', 'birch', '--out', 'birch.cloister-study']);

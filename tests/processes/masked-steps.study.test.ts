@@ -93,8 +93,11 @@ it('checks the protections of a study, and says what the server can see', async 
     'The server sees each hospital’s gradients. Secure aggregation would hide that, but needs at least 3 hospitals.',
   );
   const { terms, said } = await study('--together steps --epsilon 3');
-  expect(terms).toMatchObject({ aggregation: { secure: true }, minimumHospitals: 3, steps: {}, recipe: { dpSgd: {} } });
-  expect(terms?.steps).not.toHaveProperty('restarts');
+  expect(terms).toMatchObject({
+    minimumHospitals: 3,
+    recipe: { dpSgd: {}, federation: { mode: 'steps', aggregation: { secure: true } } },
+  });
+  expect(terms?.recipe.restarts).toBeNull();
   expect(said).not.toContain('The server sees each');
   expect((await study('--together steps --epsilon 3', 'ash,birch')).said).toMatch(
     /Secure aggregation needs three hospitals/,

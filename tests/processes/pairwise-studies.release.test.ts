@@ -99,7 +99,7 @@ it.each([...inProcesses, ...inThisProcess])('creates %s', async (line) => {
     '--unattested': terms.unattested,
     '--cut': terms.recipe.split,
     '--epsilon': terms.recipe.privacy,
-    '--frozen-layers': terms.recipe.keptLayers,
+    '--frozen-layers': terms.recipe.frozenLayers || undefined,
   };
   for (const [flag, value] of Object.entries(used)) expect(Boolean(value), flag).toBe(line.includes(flag));
 });
@@ -161,7 +161,7 @@ it.each(inThisProcess)('trains %s', async (line) => {
     events.findLast((event) => event.kind === 'published'),
   );
   const adapterHash = results[0]?.adapterHash;
-  expect(results).toMatchObject(terms.hospitals.map(() => ({ round: terms.rounds, adapterHash })));
+  expect(results).toMatchObject(terms.hospitals.map(() => ({ round: terms.recipe.federation.rounds, adapterHash })));
   expect(adapterHash).not.toBe(terms.initialAdapter);
 });
 
@@ -170,7 +170,7 @@ it.runIf(isSoak).each(soakSample(inProcesses))('trains %s', async (line) => {
   const study = await create(line, flower?.address ?? `ws://127.0.0.1:${await refusingPort()}`);
   const { here, terms, termsHash, initialAdapter } = study;
   let port = 0;
-  if (flower) flower.run(termsHash, initialAdapter, terms.rounds);
+  if (flower) flower.run(termsHash, initialAdapter, terms.recipe.federation.rounds);
   else {
     await createPadBooks(study);
     const server = here.start(
@@ -192,7 +192,9 @@ it.runIf(isSoak).each(soakSample(inProcesses))('trains %s', async (line) => {
     hospitals.map(async ({ ended, lines }) => {
       const { exitCode, last } = await ended;
       expect(exitCode, last.message).toBe(0);
-      expect(lines).toContainEqual(expect.objectContaining({ kind: 'published', round: terms.rounds }));
+      expect(lines).toContainEqual(
+        expect.objectContaining({ kind: 'published', round: terms.recipe.federation.rounds }),
+      );
     }),
   );
 });

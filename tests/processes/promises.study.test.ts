@@ -8,12 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { isConfirmed, type Certificate } from '../../src-enclave/common/schemas/datasets/records.ts';
 import { setPrivacyBudget, privacyAccount } from '../../src-enclave/data/registry/privacy-account.ts';
-import {
-  certificateOf,
-  verifyCertificate,
-  withdraw,
-  type WithdrawalRequest,
-} from '../../src-enclave/data/registry/withdrawal.ts';
+import { certificateOf, verifyCertificate } from '../../src-enclave/data/registry/withdrawal.ts';
 import { confirmedCertificates } from '../../src-enclave/data/registry/withdrawal-confirmation.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
@@ -23,6 +18,7 @@ import { refusingPort } from '../support/refusing-port.ts';
 import { isSoak, soakSample } from '../support/soak.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { onlyStatedProtections } from '../support/stated-protections.ts';
+import { withdraw, type WithdrawalRequest } from '../support/withdraw.ts';
 
 const ways = {
   train: ['alone', 'cut', 'shielded'],
@@ -205,7 +201,7 @@ async function startServer(here: HospitalAtWork, has: Has, termsHash: string, fl
   }
   if (has('masks')) return null;
   const { terms, initialAdapter } = readStudyFiles(join(here.folder, 'study'));
-  flower.run(termsHash, initialAdapter, terms.rounds);
+  flower.run(termsHash, initialAdapter, terms.recipe.federation.rounds);
   return { ...flower, flags: [] };
 }
 

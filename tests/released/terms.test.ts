@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, expectTypeOf, it } from 'vitest';
 import {
   decodeTerms,
+  signedForm,
   summedStageOf,
   type StudyTerms,
   type TermsIn,
@@ -19,7 +20,7 @@ const defaults = {
   totalEpochs: 3,
   fitted: [],
   restarts: 0,
-  frozenLayers: 0,
+  recipe: { frozenLayers: 0 },
   fitsHeadFirst: false,
   isLinearOnly: false,
   isSecure: false,
@@ -34,7 +35,7 @@ it.each([
   [
     'terms-0.3.0/rounds.json',
     '7c1e8766160e6be5d16d84cbee0f296417feb2250ce612120d7cf7aa77ec38cd',
-    { mode: 'rounds', linear, frozenLayers: 2, fitsHeadFirst: true },
+    { mode: 'rounds', linear, recipe: { frozenLayers: 2 }, fitsHeadFirst: true },
   ],
   [
     'terms-0.3.0/steps.json',
@@ -47,7 +48,7 @@ it.each([
     {
       mode: 'steps',
       totalEpochs: 30,
-      fitted: ['epochs', 'batch', 'epochs', 'learningRate', 'headLearningRate'],
+      fitted: ['epochs', 'batch', 'learningRate', 'headLearningRate'],
       isSecure: true,
       privacy: { epsilon: 3, delta: 1e-5 },
     },
@@ -65,7 +66,7 @@ it.each([
 ])('%s is decoded without a change to its content or its hash', (file, hash, expected) => {
   const terms = readTerms(released(file));
   expect(decodeTerms(terms)).toMatchObject({ ...defaults, ...expected });
-  expect(terms).toStrictEqual(JSON.parse(released(file).toString()));
+  expect(signedForm(terms)).toStrictEqual(JSON.parse(released(file).toString()));
   expect(termsHash(terms)).toBe(hash);
 });
 

@@ -23,13 +23,15 @@ import { officeSource } from '../support/screens/paper-samples.ts';
 import { trainEvents } from '../support/run-events.ts';
 import { scenarioRun } from '../support/screens/scenario-run.ts';
 import { wordCountingStudy } from '../support/screens/study-views.ts';
+import { changedTerms } from '../support/federation/changed-terms.ts';
 
 const source = officeSource();
-const terms = {
-  ...source.terms,
-  steps: wordCountingStudy().terms.steps,
+const { steps, linear } = wordCountingStudy().terms.recipe.federation;
+const terms = changedTerms(source.terms, {
+  steps: { ...steps, restarts: 2 },
+  linear,
   aggregation: { rule: 'mean', secure: true },
-} as const;
+});
 const pageOf = (facts: PaperFacts): string => renderHtml(writeManuscript(facts, {}, 'en'));
 
 function checklistIn(facts: PaperFacts, texts = {}): Record<string, string | undefined> {
@@ -107,7 +109,7 @@ it('states that the linear stage used a sample', () => {
   const events = trainEvents().toSpliced(1, 0, { kind: 'warning', code: 'linear-sample', message: '' });
   expect(renderReport(events)).toContain('used a sample of the training rows');
   const view = { ...source.view, record: withSums(emptyRecord, 'linear', 1, ['ash', 'birch']) };
-  const limited = { ...terms, aggregation: { ...terms.aggregation, mostRows: 500 } };
+  const limited = changedTerms(terms, { aggregation: { rule: 'mean', secure: true, mostRows: 500 } });
   expect(pageOf(factsOfOffice({ ...source, terms: limited, view }))).toContain(
     'more than 500 training rows used a sample',
   );

@@ -10,6 +10,7 @@ import { describeModels } from '../../src-enclave/workflows/runs/release/run-res
 import { historyAfter, packModel, unpackModel } from '../../src-enclave/ml/training/linear/published-model.ts';
 import { keptEvents, rareFindingEvents } from '../support/screens/finding-scenarios.ts';
 import { wordCountingStudy } from '../support/screens/study-views.ts';
+import { changedTerms } from '../support/federation/changed-terms.ts';
 
 it.each([
   ['discarded', 'Fine-tuning was discarded'],
@@ -47,10 +48,10 @@ it('publishes the first linear stage through later rounds, and nothing new under
 it.each([
   [undefined, 4],
   [2, 5],
-])('counts the models that terms of revision %s list', (revision, models) => {
+] as const)('counts the models that terms of revision %s list', (revision, models) => {
   const { terms: earlier } = wordCountingStudy();
-  const steps = { ...earlier.steps, linear: { ...earlier.steps?.linear, revision } };
-  const terms = termsSchema.parse({ ...earlier, steps, counts: { results: 'pooled' } });
+  const linear = { words: true, maxBytes: 1000, revision };
+  const terms = termsSchema.parse(changedTerms(earlier, { linear, counts: { results: 'pooled' } }));
   expect(testCountsLength(countedIn(terms))).toBe((testCountsLength(terms.recipe) / 4) * models);
   const listed = describeDisclosures(terms, { hasNoise: false }).map(({ says }) => renderMessage(says));
   expect(listed.join().includes('its linear stage')).toBe(models === 5);

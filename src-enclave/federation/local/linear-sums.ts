@@ -108,7 +108,8 @@ export function linearSums<Event>(
       }
       const frozen = form ? null : await expectDefined(surroundings.frozen, 'frozen model')();
       if (site === null) {
-        const maxRows = rows.aggregation === 'fedavg' ? undefined : rows.aggregation.mostRows;
+        const { aggregation } = rows.recipe.federation;
+        const maxRows = aggregation === 'fedavg' ? undefined : aggregation.mostRows;
         const train = linearRows(rows.texts, { form, maxRows });
         const isSample = train.length < rows.texts.length;
         const reason =

@@ -5,7 +5,7 @@ import { defaultHyperparameters, tuningFactor, withTuningRate } from '../../comm
 import type { SimulateOptions } from '../../common/options/run-options.ts';
 import { scheduleOfSplit, trainingNumberSchema, type RunPlan } from '../../common/schemas/results/run-events.ts';
 import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
-import { warmupOf, isTuningChosen, trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
+import { isTuningChosen, trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
 import { areLong } from '../../ml/training/batching/windows.ts';
@@ -25,7 +25,6 @@ import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { evaluateModel, evaluationBatch, type Evaluator } from '../../ml/training/evaluation/evaluation.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
-import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 export type LocalRecipe = Omit<TrainerNumbers, keyof TrainingNumbers> & {
@@ -100,13 +99,13 @@ export function recipeInStudy(
     }
     const rates = { learningRate, headLearningRate };
     return mode !== 'steps' && !split?.schedule
-      ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
+      ? { ...rates, batch: batchInStudy({ recipe, rounds }, rows), epochs: totalEpochs }
       : trainingRecipe(
           { ...rates, batch, epochs: totalEpochs },
           { ...recipe, isSplit: mode === 'split', rows, open: fitted },
         );
   };
-  const warmup = isHeadFirst ? tuningConstants.warmupFraction : warmupOf(recipeOfTerms(terms));
+  const warmup = isHeadFirst ? tuningConstants.warmupFraction : recipe.warmupFraction;
   return { warmup, ...recipe, stream: hospitals.indexOf(hospital), numbers };
 }
 

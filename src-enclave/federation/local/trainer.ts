@@ -9,7 +9,7 @@ import type { ParticipantOptions, Train } from '../participants/participant.ts';
 import type { Stepping } from '../participants/fedsgd-participant.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { policyOf, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import type { StudyRecipe } from '../../common/schemas/study/study.ts';
 import type { LinearTerms } from '../../common/wire/linear-sums.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
 import { trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
@@ -23,15 +23,13 @@ import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import { linearSums, type LinearHost } from './linear-sums.ts';
 import { dpSgdOptions, type SiteNoise } from './site-noise.ts';
+import type { SumTerms } from '../../common/schemas/study/contributors.ts';
 import { rateDivisorFor } from '../../ml/training/linear/tuning-plan.ts';
 import { ownLabelOffsets } from '../../ml/training/linear/site-intercepts.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
-export type Site = Pick<
-  StudyTerms,
-  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation' | 'unattested' | 'flower'
-> & {
-  readonly isSimulated?: boolean;
+export type Site = SumTerms & {
+  readonly recipe: Pick<StudyRecipe, 'federation'>;
   /** The hospital's name. Its position in `hospitals` selects its stream of random numbers. */
   readonly name: string;
   readonly texts: readonly EncodedText[];
@@ -137,8 +135,10 @@ export type RunRound<Event> = (
 ) => AsyncGenerator<Event, Pick<Trainer, 'parameters' | 'meanLoss'> | null, void>;
 
 /** Returns the number of optimiser steps that the site takes in each round. */
-function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
-  return noise ? noise.steps / rounds : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
+function stepsPerRound({ texts, numbers, noise, recipe }: Site): number {
+  return noise
+    ? noise.steps / recipe.federation.rounds
+    : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
 }
 
 type StageHost = { readonly terms: LinearTerms; readonly frozen: () => Promise<FrozenModel> };
@@ -175,7 +175,8 @@ export function roundTrainer<Event>(
   runRound: RunRound<Event>,
   stage?: StageHost,
 ): Train<Event> {
-  const { texts, classes, numbers, noise, rounds, aggregation } = site;
+  const { texts, classes, numbers, noise } = site;
+  const { rounds, aggregation } = site.recipe.federation;
   const steps = stepsPerRound(site);
   const warmup = steps === 1 && policyOf(numbers).skipsSingleStepWarmup ? 0 : numbers.warmup;
   return async function* (round, _rounds, adapter, signal, allLabels, afterLinear) {

@@ -83,7 +83,7 @@ export function maskingOf(
     readonly membership?: Membership | undefined;
   },
 ): MaskingOptions | undefined {
-  const { aggregation, hospitals } = terms;
+  const [{ hospitals }, { aggregation }] = [terms, terms.recipe.federation];
   if (!isSecure(aggregation)) return undefined;
   return {
     ...sumRule(terms, 'training'),

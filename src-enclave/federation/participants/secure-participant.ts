@@ -43,8 +43,9 @@ export function summingOf(
   terms: SumTerms,
   { journal, peersSecret, membership }: Pick<SummingOptions, 'journal' | 'peersSecret' | 'membership'>,
 ): { readonly summing?: SummingOptions } {
-  if (!isSecure(terms.aggregation)) return {};
-  const { clip, mostRows } = terms.aggregation;
+  const { aggregation } = terms.recipe.federation;
+  if (!isSecure(aggregation)) return {};
+  const { clip, mostRows } = aggregation;
   const isUnattested = terms.unattested !== undefined;
   const signer = isUnattested || membership?.signers ? expectDefined(membership, 'membership') : undefined;
   return {

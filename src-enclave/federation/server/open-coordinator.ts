@@ -12,7 +12,6 @@ import { serverLayersId } from './server-layers.ts';
 import { ContributionFiles } from './contribution-files.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { coordinatorPlan, linearPlanOf } from './stepping-plan.ts';
-import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 
 type Opening = {
   readonly terms: StudyTerms;
@@ -41,11 +40,11 @@ export function openStudyCoordinator(
     );
   const contributed = saved?.state.receipts.map(({ participant }) => participant) ?? [];
   const contributions = new ContributionFiles(join(folder, 'contributions'), saved?.state.round ?? 1, contributed);
-  const { mode, hasValidationSums } = decodeTerms(terms);
+  const { mode, rounds, aggregation, hasValidationSums } = decodeTerms(terms);
   const isSplit = mode === 'split';
   const options = {
     participants: isSplit ? [serverLayersId] : terms.hospitals,
-    rounds: terms.rounds,
+    rounds,
     quorum: isSplit ? 1 : terms.minimumHospitals,
     planHash: hash,
     initialAdapter,
@@ -55,8 +54,8 @@ export function openStudyCoordinator(
     deadlineFactor: terms.deadlineFactor,
     clock,
     contributions,
-    aggregation: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,
-    linear: linearPlanOf(recipeOfTerms(terms), initialAdapter),
+    aggregation: aggregation === 'fedavg' ? undefined : aggregation,
+    linear: linearPlanOf(terms.recipe, initialAdapter),
     isUnattested: terms.unattested !== undefined,
   };
   return [openCoordinator(options, studyStepping(terms, initialAdapter), saved), contributions];
@@ -65,7 +64,7 @@ export function openStudyCoordinator(
 /** Returns null for training in rounds. */
 function studyStepping(terms: StudyTerms, initial: NamedTensors): SteppingPlan | null {
   const { steps, recipe } = decodeTerms(terms);
-  const plan = coordinatorPlan(recipeOfTerms(terms), (tensor) => steps?.rates[tensor] ?? recipe.learningRate, initial);
+  const plan = coordinatorPlan(recipe, (tensor) => steps?.rates[tensor] ?? recipe.learningRate, initial);
   if (plan === null || steps === undefined) return null;
   const startMs = steps.startSeconds === undefined ? undefined : steps.startSeconds * 1000;
   return { ...plan, leastRows: steps.leastRows, startMs };

@@ -24,7 +24,7 @@ export function stageRecordOf(
   const rounds = history
     .rounds()
     .map(({ round, contributions }) => ({ round, hospitals: contributions.map(({ hospital }) => hospital) }));
-  return recordOfRounds(rounds, linear ? (terms.rounds > 1 ? 'own-round' : 'first') : null, true);
+  return recordOfRounds(rounds, linear ? (terms.recipe.federation.rounds > 1 ? 'own-round' : 'first') : null, true);
 }
 
 /**

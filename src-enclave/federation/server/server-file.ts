@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure, hasCode } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
-import { termsSchema } from '../../common/schemas/study/study.ts';
+import { signedForm, termsSchema } from '../../common/schemas/study/study.ts';
 import { isFromNewerRelease, newerReleaseMessage } from '../../common/schemas/study/newer-release.ts';
 
 export const serverFileSuffix = '.cloister-server';
@@ -25,7 +25,8 @@ type ServerFile = Omit<z.infer<typeof contentSchema>, 'schema'> & { readonly ini
 
 /** Writes the file so that only its owner can read it. @throws Failure disk-full, no-permission. */
 export async function writeServerFile(path: string, { initialAdapter, ...content }: ServerFile): Promise<void> {
-  await writeSafetensorsFile(path, initialAdapter, { cloister: JSON.stringify({ schema: 1, ...content }) }, 0o600);
+  const cloister = JSON.stringify({ schema: 1, ...content, terms: signedForm(content.terms) });
+  await writeSafetensorsFile(path, initialAdapter, { cloister }, 0o600);
 }
 
 /** @throws Failure study-invalid, no-permission. */

@@ -48,7 +48,6 @@ import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts'
 import { DeltaFiles } from '../shared/sparse-deltas.ts';
 import { deltaReply } from './delta-requests.ts';
 import { queryBudget } from './query-budget.ts';
-import { hasRetiredTerms } from '../../migrations/terms.ts';
 
 /** The maximum number of transfers held in memory at once, in each direction. */
 const transfersAtOnce = 8;
@@ -111,7 +110,7 @@ export class StudyServer {
     });
     this.#serverLayers = this.#openServerLayers();
     // Ending such a study leaves its office the last model, and deletes the hidden states of a split study.
-    if (hasRetiredTerms(terms) && this.view().state !== 'finished')
+    if (terms.isRetired && this.view().state !== 'finished')
       this.#rounds.take((coordinator) => coordinator.steer({ kind: 'end', isRetired: true }));
     if (this.isFinished) this.#endServerLayers();
     this.#rounds.armDeadline();

@@ -43,7 +43,7 @@ function largestTraffic(terms: StudyTerms, rows: number, steps: number): number 
 export function padBytesAtMost(terms: StudyTerms, rowsPerHospital: number): number {
   const rows = rowsPerHospital * terms.hospitals.length;
   // A round's adapter may be sent again when the round is announced, and a download of SPF's deltas may be interrupted.
-  const repeated = (terms.rounds + 1) * terms.adapterBytes + (terms.deltaBytes ?? 0) / 2;
+  const repeated = (terms.recipe.federation.rounds + 1) * terms.adapterBytes + (terms.deltaBytes ?? 0) / 2;
   return inWholeMegabytes(allowanceOf(terms) + largestTraffic(terms, rows, maxSteps(terms, rows)) + repeated);
 }
 

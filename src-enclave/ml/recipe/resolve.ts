@@ -25,7 +25,7 @@ import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { splitWithLinearStage, splitWithSchedule } from './split.ts';
-import { newPolicyFor, tuningConstants } from '../../common/options/tuning-policy.ts';
+import { newPolicyFor, policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -41,7 +41,21 @@ export type Resolved = {
  */
 export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: DataFacts | null): Resolved {
   const { recipe, proposal } = resolveTraining({ options, model, data });
-  return { recipe: canChooseRound(recipe, options) ? { ...recipe, keepsBestRound: true } : recipe, proposal };
+  return {
+    recipe: {
+      ...recipe,
+      ...(recipe.warmup === undefined && !hasDefaultWarmup(recipe) && { warmupFraction: 0 }),
+      ...(canChooseRound(recipe, options) && { keepsBestRound: true }),
+    },
+    proposal,
+  };
+}
+
+/** Classifiers and DP-SGD have no warm-up in rounds. */
+function hasDefaultWarmup(recipe: Recipe): boolean {
+  const { federation, split, privacy } = recipe;
+  const isForEveryMode = policyOf(recipe).treatsModesAlike === true && !privacy;
+  return isForEveryMode || federation === null || federation.mode === 'steps' || split?.linear !== undefined;
 }
 
 /** One malicious hospital can spoil a secure sum, which a Byzantine-robust rule is chosen to prevent. */
@@ -71,6 +85,7 @@ function resolveTraining(inputs: Inputs): Resolved {
     restarts: options.restarts,
     tuningPolicy: newPolicyFor(options.task),
     epochs: epochsOf(options),
+    warmupFraction: options.warmup ?? tuningConstants.warmupFraction,
     federation: null,
     ...ratesForWidth(inputs),
     ...privateSettings(inputs),
@@ -104,7 +119,7 @@ function extractorOnly(
     isFinal: true,
     maxBytes: maxExtractorBytes(form),
   } as const;
-  const steps = { head: null, fitted: [], isLengthOpen: false };
+  const steps = { fitted: [] };
   return {
     ...recipe,
     restarts: null,
@@ -232,9 +247,9 @@ function inRounds(recipe: Recipe, federation: FederationOptions, inputs: Inputs)
     epochs: epochsInRounds(recipe, rounds, inputs),
     restarts: null,
     federation: {
+      ...(split ? { mode: 'split' } : { mode: 'rounds', ...(linear && { linear }) }),
       rounds,
       aggregation,
-      ...(split ? { mode: 'split', linear: split.linear } : { mode: 'rounds', linear }),
     },
   };
   if (data === null || !openNumbers(options).includes('batch')) return federated;
@@ -281,12 +296,15 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
   const [rounds, { aggregation }] = [linear?.isFinal ? 1 : federation.rounds, federation];
   // A collapse is detected by comparing the loss with what the label counts alone would give.
   const restarts = recipe.restarts && supports(task, 'restarts') ? recipe.restarts : null;
-  const synchronous = { mode: 'steps', rounds, aggregation, linear } as const;
-  const stages = { head, ...(isSecure(aggregation) && !isPrivate && ({ minOtherRows: minOtherRowsInSum } as const)) };
+  const synchronous = { mode: 'steps', rounds, aggregation, ...(linear && { linear }) } as const;
+  const stages = {
+    ...(head && { head }),
+    ...(isSecure(aggregation) && !isPrivate && ({ minOtherRows: minOtherRowsInSum } as const)),
+  };
   // Two hospitals contribute to each step, so a plan with a smaller batch would read more rows than it states.
   const given = isSecure(aggregation) || data?.hospitals.length === 1 ? recipe.batch : Math.max(recipe.batch, minBatch);
   if (data === null) {
-    const steps = { ...stages, fitted: open, isLengthOpen: open.includes('epochs') };
+    const steps = { ...stages, fitted: [...open] };
     return { ...recipe, batch: given, restarts, federation: { ...synchronous, steps } };
   }
   const isLong = head !== null && data.isLong;
@@ -307,7 +325,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     epochs: passes / rounds,
     ...scaledRates(recipe, rateShare),
     restarts,
-    federation: { ...synchronous, steps: { ...stages, fitted: [], isLengthOpen } },
+    federation: { ...synchronous, steps: { ...stages, fitted: isLengthOpen ? ['epochs'] : [] } },
   };
 }
 

@@ -9,7 +9,7 @@ import { passesOf, type Recipe } from './recipe.ts';
 import { divergenceCheckOf } from '../training/divergence.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import { policyOf, tuningConstants, type RecordedPolicy } from '../../common/options/tuning-policy.ts';
+import type { RecordedPolicy } from '../../common/options/tuning-policy.ts';
 import { adamWSettings, type AdamWSettings } from '../training/optimizer/adamw.ts';
 
 export type TrainerNumbers = TrainingNumbers &
@@ -18,25 +18,17 @@ export type TrainerNumbers = TrainingNumbers &
     readonly warmup?: number | undefined;
   };
 
-/** Returns the share of steps in which the learning rates rise. By default, classifiers and DP-SGD have none in rounds. */
-export function warmupOf(recipe: Recipe): number {
-  const { warmup, plannedWarmup, federation, split, privacy } = recipe;
-  const isForEveryMode = policyOf(recipe).treatsModesAlike === true && !privacy;
-  const hasWarmup = isForEveryMode || federation === null || federation.mode === 'steps' || split?.linear !== undefined;
-  return plannedWarmup ?? warmup ?? (hasWarmup ? tuningConstants.warmupFraction : 0);
-}
-
 /** Returns the hyperparameters that `trainerOptions` needs, with the default warm-up filled in. */
 export const trainerNumbers = (recipe: Recipe): TrainerNumbers & RecordedPolicy => ({
   ...recipe,
-  warmup: warmupOf(recipe),
+  warmup: recipe.warmupFraction,
 });
 
 /** Returns the coordinator's plan for synchronous training, or null for training in rounds. */
 export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
   const { task, adapter, tuningPolicy, batch, restarts, dpSgd, federation } = recipe;
   if (federation?.mode !== 'steps') return null;
-  const { rounds, aggregation, steps, linear } = federation;
+  const { rounds, aggregation, steps } = federation;
   return {
     ...steppingPlan({
       task,
@@ -45,16 +37,16 @@ export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
       rounds,
       passes: passesOf(recipe),
       batch,
-      open: linear && steps.isLengthOpen && recipe.headFirst?.canExtend ? ['epochs', ...steps.fitted] : steps.fitted,
+      open: steps.fitted,
       usesSecureAggregation: isSecure(aggregation),
       noisySteps: dpSgd?.steps,
-      warmup: warmupOf(recipe),
+      warmup: recipe.warmupFraction,
     }),
     ...adamWSettings(recipe),
     restarts: restarts ?? undefined,
     divergence: divergenceCheckOf(recipe),
-    head: steps.head ?? undefined,
-    isLengthOpen: steps.isLengthOpen,
+    head: steps.head,
+    isLengthOpen: steps.fitted.includes('epochs'),
     rateOf,
   };
 }

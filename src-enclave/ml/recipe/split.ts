@@ -55,7 +55,7 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
     epochs,
     split: { ...split, linear },
     restarts: null,
-    federation: { mode: 'split', rounds, aggregation, linear },
+    federation: { mode: 'split', rounds, aggregation },
   };
 }
 
@@ -79,7 +79,7 @@ export function splitWithSchedule(
   const recipe: Recipe = {
     ...settings,
     restarts: null,
-    federation: { mode: 'split', rounds, aggregation, linear: undefined },
+    federation: { mode: 'split', rounds, aggregation },
   };
   const numbers = data && scheduledNumbers(recipe, open, data.rows);
   const epochs = numbers ? numbers.epochs / rounds : recipe.epochs;

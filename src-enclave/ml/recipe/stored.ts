@@ -3,15 +3,14 @@
 
 import { readingOf } from '../../common/options/reading.ts';
 import { planOptions } from '../../common/options/recorded.ts';
-import { scheduleOfSplit, type RunPlan, type TrainingNumber } from '../../common/schemas/results/run-events.ts';
-import { decodeTerms, type DecodedTerms, type TrainingTerms } from '../../common/schemas/study/decode-terms.ts';
+import type { RunPlan } from '../../common/schemas/results/run-events.ts';
+import type { StudyTerms } from '../../common/schemas/study/stored-terms.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { minRowsPerHospital } from '../training/federated/stepping-plan.ts';
 import { tensorRates } from '../training/optimizer/tensor-rates.ts';
 import { maxGradientNorm } from '../training/scale-to-dataset.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { passesOf, statedSettings, type FederationRecipe, type Recipe, type SharedOptions } from './recipe.ts';
-import { warmupOf } from './schedule.ts';
+import { statedSettings, type FederationRecipe, type Recipe, type SharedOptions } from './recipe.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 import { savingsOf } from '../../common/wire/step-compression.ts';
 
@@ -25,13 +24,13 @@ export function plannedTraining(recipe: Recipe): RunPlan['training'] {
     learningRate,
     headLearningRate,
     ...(recipe.rateFactor && { rateFactor: recipe.rateFactor }),
-    warmupFraction: warmupOf(recipe),
+    warmupFraction: recipe.warmupFraction,
     weightDecay,
     maxGradientNorm,
     ...(recipe.tuningPolicy && { tuningPolicy: recipe.tuningPolicy }),
     ...(recipe.keepsBestRound && { keepsBestRound: true }),
     ...(restarts !== null && { restarts }),
-    ...(recipe.federation?.steps?.isLengthOpen && { isLengthOpen: true }),
+    ...(recipe.federation?.steps?.fitted.includes('epochs') && { isLengthOpen: true }),
     ...(headFirst && { headFirst }),
     ...(frozenLayers > 0 && { cut: frozenLayers }),
   };
@@ -72,11 +71,15 @@ export function withResolved<Options extends SharedOptions>(options: Options, re
 function federationOfRun(plan: RunPlan): FederationRecipe | null {
   const { mode, linear } = decodePlan(plan);
   if (mode === 'central') return null;
-  const { rounds, aggregation, headSteps = null, minOtherRows } = expectDefined(plan.federation, 'federation');
-  if (mode === 'split') return { mode, rounds, aggregation, linear };
+  const { rounds, aggregation, headSteps, minOtherRows } = expectDefined(plan.federation, 'federation');
+  if (mode === 'split') return { mode, rounds, aggregation };
   if (mode === 'rounds') return { mode, rounds, aggregation, linear };
   const isLengthOpen = plan.training.isLengthOpen === true;
-  const steps = { fitted: [], isLengthOpen, head: headSteps, ...(minOtherRows && { minOtherRows }) };
+  const steps = {
+    fitted: isLengthOpen ? ['epochs' as const] : [],
+    ...(headSteps && { head: headSteps }),
+    ...(minOtherRows && { minOtherRows }),
+  };
   return { mode: 'steps', rounds, aggregation, linear, steps };
 }
 
@@ -94,7 +97,7 @@ export function recipeOfRun(plan: RunPlan, options: SharedOptions): Recipe {
     ...(privacy && federation && options.open.includes('batch') && { hasSmallerBatches: true }),
     headFirst: training.headFirst ?? null,
     frozenLayers,
-    plannedWarmup: training.warmupFraction,
+    warmupFraction: training.warmupFraction,
     ...(training.rateFactor && { rateFactor: training.rateFactor }),
     restarts: training.restarts ?? null,
     ...(training.tuningPolicy && { tuningPolicy: training.tuningPolicy }),
@@ -104,68 +107,16 @@ export function recipeOfRun(plan: RunPlan, options: SharedOptions): Recipe {
   };
 }
 
-/** Returns the recipe's part of study.json. The server has no model, so the terms list the learning rate of each tensor. */
-export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): TrainingTerms {
-  const { plannedWarmup: _ofRun, rateFactor: _inRates, ...shared } = recipe;
-  const { frozenLayers, headFirst, restarts, federation, ...settings } = shared;
-  const { mode, rounds, aggregation, steps, linear } = expectDefined(federation, 'federation');
-  const passes = passesOf(recipe);
-  const terms = {
-    rounds,
-    aggregation,
-    recipe: {
-      ...settings,
-      epochs: Math.ceil(passes / rounds),
-      ...(frozenLayers > 0 && { keptLayers: frozenLayers }),
-      ...(headFirst && recipe.split && !recipe.privacy && { headFirst: true as const }),
-    },
-  };
-  if (mode === 'split') return terms;
-  if (mode === 'rounds') return { ...terms, ...(linear && { linear }) };
+/** Returns the recipe's part of a study's terms. The server has no model, so the terms list the learning rate of each tensor. */
+export function termsOfRecipe(given: Recipe, definition: ModelDefinition): Pick<StudyTerms, 'recipe' | 'stepping'> {
+  const recipe = { ...given, federation: expectDefined(given.federation, 'federation') };
+  if (recipe.federation.mode !== 'steps') return { recipe };
   const rateOf = tensorRates(definition, recipe);
   const rates = definition.layout.entries.map(({ name }) => [name, rateOf(name)] as const);
-  // study.json has no field for a training length that depends on the loss. It is recorded by listing `epochs` among the hyperparameters
-  // that the server adapts (`fitted`).
-  const length: TrainingNumber[] = steps.isLengthOpen && !steps.fitted.includes('epochs') ? ['epochs'] : [];
-  return {
-    ...terms,
-    steps: {
-      leastRows: minRowsPerHospital,
-      ...(steps.minOtherRows && { minOtherRows: steps.minOtherRows }),
-      ...(recipe.isCompressed && { savings: savingsOf(definition.layout.entries) }),
-      passes,
-      fitted: [...length, ...steps.fitted],
-      ...(restarts !== null && { restarts }),
-      ...(steps.head && { head: steps.head }),
-      ...(linear && { linear }),
-      rates: Object.fromEntries(rates.filter(([, rate]) => rate !== recipe.learningRate)),
-    },
+  const stepping = {
+    leastRows: minRowsPerHospital,
+    ...(recipe.isCompressed && { savings: savingsOf(definition.layout.entries) }),
+    rates: Object.fromEntries(rates.filter(([, rate]) => rate !== recipe.learningRate)),
   };
-}
-
-function federationOfTerms(terms: DecodedTerms<TrainingTerms>): FederationRecipe {
-  const { mode, rounds, aggregation, linear, fitted } = terms;
-  if (mode === 'split') return { mode, rounds, aggregation, linear };
-  if (mode === 'rounds') return { mode, rounds, aggregation, linear };
-  const { head = null, minOtherRows } = terms.steps;
-  const steps = { fitted, isLengthOpen: fitted.includes('epochs'), head, ...(minOtherRows && { minOtherRows }) };
-  return { mode, rounds, aggregation, linear, steps };
-}
-
-/** Returns the recipe of a study, whichever release created it. */
-export function recipeOfTerms(stored: TrainingTerms): Recipe {
-  const terms = decodeTerms(stored);
-  const { mode, linear } = terms;
-  const schedule = scheduleOfSplit(terms.split);
-  const { from: _from, keptLayers: _kept, headFirst: _first, ...settings } = terms.recipe;
-  const { words = false, revision } = (mode !== 'split' && linear) || {};
-  return {
-    ...settings,
-    ...(mode === 'steps' && { epochs: terms.totalEpochs / terms.rounds }),
-    ...(schedule && { epochs: schedule.epochs }),
-    frozenLayers: terms.frozenLayers,
-    headFirst: terms.fitsHeadFirst ? { words, ...(revision && { revision }) } : null,
-    restarts: terms.restarts || null,
-    federation: federationOfTerms(terms),
-  };
+  return { recipe, stepping };
 }

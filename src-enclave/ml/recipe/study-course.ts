@@ -9,7 +9,6 @@ import { planTuning, type TuningPlan } from '../training/linear/tuning-plan.ts';
 import { assumedPassages, promptTokens } from './assumed-reading.ts';
 import { steppingOf } from './schedule.ts';
 import { scheduledNumbers } from './split.ts';
-import { recipeOfTerms } from './stored.ts';
 
 export type HospitalSize = {
   /** This hospital's training rows, or all of its rows if it only validates. */
@@ -46,14 +45,14 @@ export function readingOf(
 
 export function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tuning: TuningPlan) {
   const { recipe, rounds, linear, split, isLinearOnly, isSecure, totalEpochs } = decodeTerms(terms);
-  const plan = steppingOf(recipeOfTerms(terms), () => recipe.learningRate);
+  const plan = steppingOf(recipe, () => recipe.learningRate);
   if (isLinearOnly) return { epochs: 0, steps: 0, batch: 1 };
   if (recipe.dpSgd) {
     const { steps: count, sampleRate } = recipe.dpSgd;
     return { epochs: count * sampleRate, steps: plan ? count : 0, batch: Math.min(recipe.batch, rows * sampleRate) };
   }
-  if (split?.schedule) return { ...scheduledNumbers(recipeOfTerms(terms), split.schedule.fitted, allRows), steps: 0 };
-  if (plan === null) return { epochs: totalEpochs, steps: 0, batch: batchInStudy(terms, rows) };
+  if (split?.schedule) return { ...scheduledNumbers(recipe, split.schedule.fitted, allRows), steps: 0 };
+  if (plan === null) return { epochs: totalEpochs, steps: 0, batch: batchInStudy({ recipe, rounds }, rows) };
   const tuningRounds = linear ? Math.max(1, rounds - 1) : rounds;
   const length = plan.lengthFor(allRows, { ...tuning, rounds: tuningRounds });
   const share = (length.batch * rows) / allRows;

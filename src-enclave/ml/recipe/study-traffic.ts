@@ -43,7 +43,7 @@ function linearTraffic(
   { words: hasWords, maxBytes, revision }: LinearTerms,
   { rows, tokens, width }: Extent,
 ): Traffic {
-  const { recipe, rounds, adapterBytes } = terms;
+  const { recipe, rounds, adapterBytes } = decodeTerms(terms);
   const isBound = tokens === Infinity;
   if (recipe.form !== undefined) {
     const each = isBound ? maxBytes : extractorWeightBytes(recipe.form, termsIn.words(tokens));
@@ -96,7 +96,7 @@ function linearTraffic(
 
 /** Each round's adapter is sent for the sums that choose the kept round. */
 function validationTraffic(terms: StudyTerms): Traffic {
-  const sums = decodeTerms(terms).hasValidationSums ? terms.rounds : 0;
+  const sums = decodeTerms(terms).hasValidationSums ? terms.recipe.federation.rounds : 0;
   return { up: 0, down: sums * terms.adapterBytes, roundTrips: sums };
 }
 

@@ -208,7 +208,7 @@ export class DisclosureGate {
     const { round, adapterHash } = this.published;
     return kind === 'validation-metrics'
       ? { round, stage: 'evaluation', index: 0, request: adapterHash }
-      : { round: this.#options.terms.rounds, stage: 'test', index: 0, request: adapterHash };
+      : { round: this.#options.terms.recipe.federation.rounds, stage: 'test', index: 0, request: adapterHash };
   }
 
   #find({ kind, protection }: Content): Disclosure | undefined {

@@ -93,7 +93,7 @@ export class FlowerLink {
       },
       nowMs: Date.now,
     });
-    const { rounds, minimumHospitals: quorum, initialAdapter } = terms;
+    const { rounds, minimumHospitals: quorum, initialAdapter } = decodeTerms(terms);
     const prove = membership && nodeProver(termsHash(terms), hospital, membership);
     const study = { termsHash: termsHash(terms), rounds, quorum, initialAdapter, prove };
     // Synchronous training uses secure aggregation and reports no validation metrics, so it needs no `FlowerTransport`.

@@ -46,7 +46,6 @@ import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundParts } from '../../federation/local/trainer.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
-import { hasRetiredTerms } from '../../migrations/terms.ts';
 
 export type HospitalSurroundings = ParentServices &
   Route & {
@@ -68,7 +67,7 @@ type LocalEvent =
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {
   await whileOpen(job, surroundings, {
     expect: (invitation, folder) => {
-      if (hasRetiredTerms(invitation.terms)) throw failureFor('study-invalid', 'studyRetired');
+      if (invitation.terms.isRetired) throw failureFor('study-invalid', 'studyRetired');
       expectConnectable(invitation, job, folder, surroundings.connect);
     },
     work: async (opened) => {
@@ -140,7 +139,7 @@ class HospitalRun {
     }
     const final = await this.#runWithReconnect(this.#train.bind(this));
     // The study office may have ended the study before its last planned round.
-    await this.#finish(final, this.#lastPublished || terms.rounds);
+    await this.#finish(final, this.#lastPublished || terms.recipe.federation.rounds);
   }
 
   /** Waits for the final model, as a hospital that only validates. */
@@ -296,7 +295,7 @@ class HospitalRun {
         termsHash: hash,
         expectedShapes: adapterShapes(this.#model),
         deltas: this.#result.deltas,
-        rounds: terms.rounds,
+        rounds: terms.recipe.federation.rounds,
         examples: train.length,
         key,
         prepare: prepare.bind(this),

@@ -171,7 +171,7 @@ export async function openStudyModel(
   { weights, ...place }: ModelPlace,
   texts: () => readonly (readonly EncodedText[])[] = () => [],
 ): Promise<StudyModel> {
-  const { recipe, model, frozenLayers } = decodeTerms(terms);
+  const { recipe, model } = terms;
   const checkpoint = forQuestion(await openNamedModel(place.storeRoot, model.name, weights), recipe);
   try {
     if (checkpoint.sha256() !== model.sha256)
@@ -184,7 +184,7 @@ export async function openStudyModel(
     const opened = () => {
       if (engine === null) {
         const executor = newExecutor();
-        engine = { executor, session: openSession(definition, executor, frozenLayers, texts()) };
+        engine = { executor, session: openSession(definition, executor, recipe.frozenLayers, texts()) };
       }
       return engine;
     };

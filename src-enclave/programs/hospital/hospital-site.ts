@@ -18,8 +18,7 @@ import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospit
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Site } from '../../federation/local/trainer.ts';
 import { swapWarning } from './swap-warning.ts';
-import { warmupOf } from '../../ml/recipe/schedule.ts';
-import { recipeOfTerms } from '../../ml/recipe/stored.ts';
+import { trainerNumbers } from '../../ml/recipe/schedule.ts';
 
 type Training = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
@@ -64,7 +63,8 @@ export function plannedPrivacySpend(training: Training): PrivacySpend | null {
 
 /** Describes this hospital for the local trainer. @throws Failure option-invalid. */
 export function hospitalSite({ invitation: { terms, hospital }, job, model, folder }: Training): Site {
-  const { recipe, hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation, unattested } = terms;
+  const { recipe } = terms;
+  const { rounds } = recipe.federation;
   const { train: texts, definition } = model;
   const wanted = effectivePrivacy(terms, job);
   if (wanted !== null) expectDpCompatible(definition);
@@ -78,17 +78,8 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
     party: hospital,
     sharesPeople: isByPerson(texts),
   };
-  const numbers = { ...recipe, warmup: warmupOf(recipeOfTerms(terms)), batch: batchInStudy(terms, texts.length) };
-  const federation = {
-    hospitals,
-    mayAddHospitals,
-    minimumHospitals,
-    rounds,
-    aggregation,
-    ...(unattested && { unattested }),
-    ...(terms.flower && { flower: terms.flower, isSimulated: terms.isSimulated }),
-  };
-  return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
+  const numbers = { ...trainerNumbers(recipe), batch: batchInStudy({ recipe, rounds }, texts.length) };
+  return { ...terms, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
 }
 
 /** Returns what this hospital needs for the sums of the linear stage or of the kept round, or undefined if the terms have neither. */

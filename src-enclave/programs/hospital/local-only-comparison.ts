@@ -29,7 +29,6 @@ import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
 import { planTuning, type TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 import { tuningFactor } from '../../common/options/default-hyperparameters.ts';
-import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 import { startFromDescriptions } from '../../workflows/runs/label-descriptions.ts';
 import { journalledTuning } from './local-only-training.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
@@ -63,7 +62,7 @@ async function* trainAndEvaluateLocalOnly(
   };
   const initial = await model.initial();
   // The local-only model starts from the same descriptions as the study's, or the study's gain would be overstated.
-  const start = { checkpoint: model.checkpoint, definition, recipe: recipeOfTerms(invitation.terms), initial };
+  const start = { checkpoint: model.checkpoint, definition, recipe: invitation.terms.recipe, initial };
   const described =
     terms.recipe.describedLabels && !terms.privacy
       ? await startFromDescriptions(invitation.terms.meanings ?? {}, start)

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { Failure } from '../../common/base/failure.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
-import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 import { auditAdapter, type MembershipTest } from '../../workflows/runs/evaluation/membership-test.ts';
 import type { DataQuestions } from './data-questions.ts';
 import { adapterFolderIn, whileOpen } from './open-study-resources.ts';
@@ -32,7 +31,7 @@ export async function auditStudyModel(
       },
       work: async ({ invitation: { terms }, model }) => {
         const untrained = { session: model.session(), executor: model.executor(), initial: await model.initial() };
-        const subject = { ...untrained, texts: model, recipe: recipeOfTerms(terms) };
+        const subject = { ...untrained, texts: model, recipe: terms.recipe };
         return await auditAdapter(adapterFolderIn(job.folder, terms.isSimulated), subject, signal);
       },
     },

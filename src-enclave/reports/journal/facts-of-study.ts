@@ -49,9 +49,9 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
 };
 
 function trainingOf(terms: StudyTerms, result: ResultModel): Training {
-  const { mode, recipe, split, fitted, totalEpochs, frozenLayers, aggregation, privacy } = decodeTerms(terms);
+  const { mode, recipe, fitted, totalEpochs, aggregation, privacy } = decodeTerms(terms);
   const adapted = [...new Set([...fitted, ...(recipe.hasSmallerBatches ? (['batch'] as const) : [])])];
-  const ofRounds = mode === 'split' ? (scheduleOfSplit(split) ?? recipe).epochs * result.rounds.done : recipe.epochs;
+  const ofRounds = mode === 'split' ? recipe.epochs * result.rounds.done : recipe.epochs;
   return {
     ...result,
     aggregation,
@@ -64,7 +64,7 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
       optionClauses('adapter', recipe),
       optionClauses('training', {
         ...recipe,
-        frozenLayers: frozenLayers || undefined,
+        frozenLayers: recipe.frozenLayers || undefined,
         ...(privacy && { batch: null }),
       }),
     ),

@@ -7,6 +7,7 @@ import { Failure, orFail, translatable, type FailureMessage } from '../../common
 import {
   decodeTerms,
   invitationFileSchema,
+  signedForm,
   summedStageOf,
   termsSchema,
   type HospitalClaim,
@@ -34,7 +35,7 @@ export function parseStudySecret(bytes: Uint8Array): Uint8Array {
 
 /** Returns the hash of the terms (64 hexadecimal digits), which is what a hospital approves. */
 export function termsHash(terms: StudyTerms): string {
-  return sha256OfJson(terms);
+  return sha256OfJson(signedForm(terms));
 }
 
 /** The fields of an invitation from which its secret is derived: the study, the invitee, the validity period, a nonce and the role. */
@@ -73,6 +74,8 @@ type NewInvitation = Omit<
   'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret' | 'membership'
 > & { readonly issuedAt?: string };
 
+const signedInvitation = (body: InvitationBody): object => ({ ...body, terms: signedForm(body.terms) });
+
 export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, office: KeyObject): string {
   const { issuedAt = new Date().toISOString() } = given;
   const nonce = randomBytes(16).toString('base64');
@@ -84,7 +87,7 @@ export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, of
   const role = isValidator ? { validates: true as const } : {};
   const seat = { study: terms.id, hospital, issuedAt, expiresAt, nonce, ...role };
   const enrolmentSecret = Buffer.from(enrolmentSecretOf(studySecret, seat)).toString('base64');
-  const invitation: InvitationBody = {
+  const body: InvitationBody = {
     schema: 1,
     ...given,
     ...role,
@@ -97,6 +100,7 @@ export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, of
       membership: membershipOf(office, hospital),
     }),
   };
+  const invitation = signedInvitation(body);
   const value = sign(null, Buffer.from(canonicalJson(invitation)), office).toString('base64');
   const key = Buffer.from(devicePublicBytes(createPublicKey(office))).toString('base64');
   return `${JSON.stringify({ invitation, signature: { key, value } }, null, 2)}\n`;
@@ -139,7 +143,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
   const key = Buffer.from(signature.key, 'base64');
   const isSigned = verify(
     null,
-    Buffer.from(canonicalJson(invitation)),
+    Buffer.from(canonicalJson(signedInvitation(invitation))),
     ed25519PublicKey(key),
     Buffer.from(signature.value, 'base64'),
   );

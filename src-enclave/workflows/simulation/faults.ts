@@ -58,7 +58,7 @@ export class FaultSchedule implements FaultHooks {
       federation.note(`SIMULATED fault ${fault}: ${what()}`);
     };
     const isStep = event.kind === 'step';
-    const lastRound = federation.study.terms.rounds;
+    const lastRound = federation.study.terms.recipe.federation.rounds;
     strike('kill-hospital', 1, isStep && event.step >= 2, () => {
       this.#children.process(hospital)?.kill();
       return `the process of ${hospital} was killed during training. It restarts and resumes from its last step.`;

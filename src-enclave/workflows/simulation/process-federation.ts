@@ -140,7 +140,7 @@ export class ProcessFederation {
 
   /** Runs to the end of the last round, skipping events that were already reported. @throws Failure, or the signal's reason. */
   async *run(already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
-    const { hospitals, rounds } = this.study.terms;
+    const { hospitals, rounds } = decodeTerms(this.study.terms);
     const onAbort = (): void => this.#wake?.();
     this.#signal.addEventListener('abort', onAbort, { once: true });
     try {
@@ -230,7 +230,7 @@ export class ProcessFederation {
   }
 
   async *#ofRound(round: number): AsyncGenerator<SimulationEvent, void, void> {
-    const { hospitals, rounds } = this.study.terms;
+    const { hospitals, rounds } = decodeTerms(this.study.terms);
     const hospital = expectDefined(hospitals[0], 'hospital');
     for (;;) {
       yield* this.#takeNotes();

@@ -5,6 +5,7 @@ import { createPrivateKey } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { productVersion } from '../../common/base/assets.ts';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import {
@@ -46,7 +47,8 @@ function newStudy(prepared: PreparedRun, channel: StudyTerms['channel']) {
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   const sent = initialAdapterOf(definition, initial, recipe);
   const terms: StudyTerms = {
-    schema: 1,
+    schema: 2,
+    release: productVersion(),
     id: 'simulation',
     title: 'SIMULATED run on this computer',
     office: 'This computer (SIMULATED)',

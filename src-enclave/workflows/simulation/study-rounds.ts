@@ -18,7 +18,7 @@ import type { RunRounds } from './simulation-parts.ts';
 import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
 import { openSimulatedStudy, type SimulatedStudy } from './simulated-study.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
-import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
+import { summedStageOf } from '../../common/schemas/study/study.ts';
 import { RunContext } from '../runs/run-context.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
 
@@ -69,7 +69,7 @@ async function* remainingRounds(
         await context.permit(spent ?? (prepared.plan.privacy ? undefined : null));
       },
     };
-    const { frozenLayers } = decodeTerms(study.terms);
+    const { frozenLayers } = study.terms.recipe;
     const { frozen, texts } = prepared;
     const lent = executorToLend(prepared.session, prepared.executor, frozenLayers, Object.values(texts));
     const sharesVectors = frozen !== null && summedStageOf(study.terms) !== undefined;

@@ -44,7 +44,7 @@ import { productVersion } from '../../common/base/assets.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
-  'schema' | 'model' | 'initialAdapter' | 'adapterBytes' | 'steps' | 'recipe' | 'rounds' | 'aggregation' | 'unattested'
+  'schema' | 'model' | 'initialAdapter' | 'adapterBytes' | 'stepping' | 'recipe' | 'unattested'
 > & {
   /** True if the server is not attested. Its key is created with the study. */
   readonly unattested?: true;
@@ -113,7 +113,7 @@ export async function createStudy(
     const start = { checkpoint, definition, recipe, initial };
     const hasNewHead = from === undefined && others.counts?.given === undefined;
     const described = hasNewHead ? await startFromDescriptions(others.meanings ?? {}, start) : null;
-    const { steps, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
+    const { stepping, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
     const given = await givenTerms(others.counts, agreed.recipe, choices);
     const validated = others.counts?.given?.name;
     const decoding = trainedDecoding(recipe);
@@ -127,7 +127,7 @@ export async function createStudy(
       validated === undefined ? initialAdapterOf(definition, initial, recipe) : sentWhole(givenFiles(validated));
     const { counts } = given ?? others;
     const settings: StudyTerms = {
-      schema: 1,
+      schema: 2,
       release: productVersion(),
       ...others,
       ...agreed,
@@ -139,11 +139,12 @@ export async function createStudy(
         // The terms state even the default, so that they alone determine how the model responds.
         ...(given === null && canChooseDecoding(recipe) && { decoding }),
       },
-      ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
+      ...(stepping && { stepping: { ...stepping, ...(startSeconds !== undefined && { startSeconds }) } }),
       ...(others.channel === 'pad' && { waitsForPads: true }),
       ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),
       // Simulated rounds stay open to PyTorch clients that have no invitation.
-      ...(others.flower && (steps !== undefined || !others.isSimulated) && { flower: { ...others.flower, officeKey } }),
+      ...(others.flower &&
+        (stepping !== undefined || !others.isSimulated) && { flower: { ...others.flower, officeKey } }),
       model: { name, sha256: checkpoint.sha256(), licence },
       ...ofAdapter,
     };

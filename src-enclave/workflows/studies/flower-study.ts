@@ -6,7 +6,7 @@ import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
-import { decodeTerms, studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { factsOfTerms, saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
 import { officeLineage } from '../runs/provenance/office-lineage.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
@@ -21,7 +21,8 @@ export async function writeFlowerStudy(
   initial: Float32Array,
 ): Promise<void> {
   const folder = join(study, 'flower');
-  const { recipe, model, rounds, hospitals, minimumHospitals, title } = terms;
+  const { recipe, model, hospitals, minimumHospitals, title } = terms;
+  const { mode, rounds } = recipe.federation;
   // The Flower app copies this folder's cloister.json, and with it the provenance record, to the result of each round.
   const facts = { ...factsOfTerms(terms), lineage: await officeLineage(study, terms) };
   // Flower sends every tensor of the file to the hospitals as a parameter to train.
@@ -32,7 +33,6 @@ export async function writeFlowerStudy(
   const told = { schema: 1, terms: termsHash(terms), title, rounds, hospitals: hospitals.length, minimumHospitals };
   const write = (name: string, content: object): Promise<void> =>
     writeFileAtomically(join(folder, name), `${JSON.stringify(content, null, 2)}\n`);
-  const { mode } = decodeTerms(terms);
   if (mode === 'steps') await write(studyFiles.terms, terms);
   await write('flower-study.json', {
     ...told,

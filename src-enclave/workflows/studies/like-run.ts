@@ -15,6 +15,7 @@ import {
   type RunPlan,
   type TrainingNumber,
 } from '../../common/schemas/results/run-events.ts';
+import { fittedNumbersOf } from '../../common/schemas/recipe.ts';
 import { likeTopicSchema, type LikeTopic } from '../../common/schemas/study/like-topics.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import {
@@ -29,7 +30,7 @@ import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import { minRowsInSum } from '../../common/wire/masked-steps.ts';
 import type { FederationOptions } from '../../ml/recipe/facts.ts';
 import { passesOf, type Recipe, type SharedOptions } from '../../ml/recipe/recipe.ts';
-import { recipeOfRun, recipeOfTerms } from '../../ml/recipe/stored.ts';
+import { recipeOfRun } from '../../ml/recipe/stored.ts';
 import { openNamedModel } from '../runs/run-model.ts';
 import { defaultModel, generalModel, isDistilledModel } from '../../common/options/built-in-models.ts';
 
@@ -133,9 +134,8 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
 
 const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.mode === 'steps';
 
-const isLengthOpen = ({ federation, headFirst, split }: Recipe): boolean =>
-  scheduleOfSplit(split)?.fitted.includes('epochs') ??
-  (federation === null ? headFirst?.canExtend : federation.steps?.isLengthOpen) === true;
+const isLengthOpen = (recipe: Recipe): boolean =>
+  recipe.federation === null ? recipe.headFirst?.canExtend === true : fittedNumbersOf(recipe).includes('epochs');
 
 /** Returns the study's options with the run's batch size, passes and learning rates, except those that a flag sets. */
 export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: FederationOptions): TrainOptions {
@@ -164,8 +164,8 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   };
 }
 
-const countsWords = ({ federation, headFirst }: Recipe): boolean =>
-  (federation === null ? headFirst : federation.linear)?.words === true;
+const countsWords = ({ federation, headFirst, split }: Recipe): boolean =>
+  (federation === null ? headFirst : (split ?? federation).linear)?.words === true;
 
 /** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
 function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
@@ -196,14 +196,14 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     readsMean: _readsMean,
     epochs: _epochs,
     describedLabels: _described,
-    plannedWarmup: _warmup,
+    warmupFraction: _warmup,
     rateFactor: _rateFactor,
     keepsBestRound: _keepsBest,
     isCompressed: _isCompressed,
     tuningPolicy,
     ...other
   } = last;
-  const fitted = privacy ? [] : (federation?.steps?.fitted ?? scheduleOfSplit(split)?.fitted ?? []);
+  const fitted = privacy ? [] : fittedNumbersOf(recipe);
   return {
     task,
     labels,
@@ -233,9 +233,9 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
 
 /** Returns every respect in which the terms differ from the run, whether a flag caused it or a study cannot do the same. */
 export function differencesFrom({ plan, options, recipe }: LikeRun, terms: StudyTerms): LikeTopic[] {
-  const study = recipeOfTerms(terms);
+  const { from, ...study } = terms.recipe;
   const [before, after] = [byTopic(recipe), byTopic(study)];
-  const { from, describedLabels } = terms.recipe;
+  const { describedLabels } = study;
   const isLost: Partial<Record<LikeTopic, boolean>> = {
     model: terms.model.sha256 !== plan.model.sha256,
     start: !isDeepStrictEqual([plan.adapter.from, plan.adapter.describedLabels], [from, describedLabels]),

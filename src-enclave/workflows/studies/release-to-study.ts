@@ -36,7 +36,12 @@ export async function releaseToStudy(
     await makeNewFolder(folder);
     try {
       await release.log({ sha256: terms.initialAdapter, sizeBytes: terms.adapterBytes });
-      if (isContinued) await logAncestors(records.log, { kind: 'study', id: terms.id, rounds: terms.rounds }, lineage);
+      if (isContinued)
+        await logAncestors(
+          records.log,
+          { kind: 'study', id: terms.id, rounds: terms.recipe.federation.rounds },
+          lineage,
+        );
     } catch (error) {
       await rmdir(folder);
       throw error;

@@ -38,7 +38,7 @@ export function PlainTerms({
   const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon, software } = study;
   const decoded = decodeTerms(terms);
-  const { mode, recipe, steps, linear, isSecure, hospitals, isSimulated, modelFor } = decoded;
+  const { mode, recipe, rounds, steps, linear, isSecure, hospitals, isSimulated, modelFor } = decoded;
   const meanings = labelMeanings(terms);
   const leaves = ((): string => {
     if (mode === 'split') return t('studies.plain.leavesSplit');
@@ -46,7 +46,7 @@ export function PlainTerms({
     if (isSecure || linearForm(recipe)) return t('studies.plain.leavesMasked');
     const size = format.bytes(mode === 'rounds' ? terms.adapterBytes : stepBytesOf(decoded).up);
     return mode === 'rounds'
-      ? t('studies.plain.leavesRounds', { count: terms.rounds, rounds: format.count(terms.rounds), size })
+      ? t('studies.plain.leavesRounds', { count: rounds, rounds: format.count(rounds), size })
       : t('studies.plain.leavesSteps', { size, rows: format.count(steps.leastRows) });
   })();
   const counted = useCountSentences(study);

@@ -1,7 +1,7 @@
 // The tab with a study's terms, both as a plain-language summary and in the full form that is hashed.
 
 import type { ReactElement, ReactNode } from 'react';
-import { confirmationCode, hospitalNameIn, type StudyView } from '../../../src-main/contract/index.ts';
+import { confirmationCode, hospitalNameIn, signedForm, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
@@ -115,7 +115,7 @@ function AgreedRows({ agreement }: { readonly agreement: NonNullable<StudyView['
 
 function FullTerms({ study: { terms, termsHash, officeKey } }: { readonly study: StudyView }): ReactElement {
   const { t } = useTexts();
-  const text = JSON.stringify(terms, null, 2);
+  const text = JSON.stringify(signedForm(terms), null, 2);
   return (
     <Card
       title={t('studies.terms.full')}

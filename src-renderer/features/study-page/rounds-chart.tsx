@@ -51,7 +51,7 @@ export const RoundsChart = memo(({ id, terms, rounds, test }: RoundsChartProps):
       }
       x={x}
       series={series}
-      xMax={terms.rounds}
+      xMax={terms.recipe.federation.rounds}
       yBounds={isShare ? [0, 1] : undefined}
       {...(measure === 'f1' && { yRange: [0, 1] as const })}
       hasEndValues={result === null}

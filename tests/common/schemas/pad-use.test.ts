@@ -11,12 +11,15 @@ it.each([
   ({ secure, inHalves }) => {
     const values = new Float32Array(50_000).fill(0.5);
     const sent = encodeTensorFrame({}, new Map([['a', { shape: [values.length], values }]]), inHalves).length;
-    const { bytes } = padUseOf({
-      ...sampleTerms(),
-      adapterBytes: values.byteLength,
-      steps: { leastRows: 4, passes: 1, fitted: [], rates: {} },
-      aggregation: { rule: 'mean', ...(secure && { secure }) },
-    });
+    const { bytes } = padUseOf(
+      sampleTerms({
+        hospitals: ['ash', 'birch', 'cedar'],
+        minimumHospitals: 3,
+        adapterBytes: values.byteLength,
+        steps: { leastRows: 4, passes: 1, fitted: [], rates: {} },
+        aggregation: { rule: 'mean', ...(secure && { secure }) },
+      }),
+    );
     expect(bytes / sent).toBeGreaterThan(1);
     expect(bytes / sent).toBeLessThan(1.1);
   },

@@ -146,11 +146,11 @@ describe('a repeated study', () => {
 
   it.each([
     ['stored/study/study', 'limits', {}],
-    ['terms-0.3.0/rounds', 'linear.revision', {}],
-    ['terms-0.3.0/steps', 'steps.linear.revision', {}],
+    ['terms-0.3.0/rounds', 'recipe.federation.linear.revision', {}],
+    ['terms-0.3.0/steps', 'recipe.federation.linear.revision', {}],
     ['terms-0.3.0/private', 'recipe.tuningPolicy', {}],
     ['terms-0.3.0/split', 'queriesPerDay', { queryLimit: 1000 }],
-    ['terms-0.3.0/form', 'steps.linear.readsStatements', {}],
+    ['terms-0.3.0/form', 'recipe.federation.linear.readsStatements', {}],
   ])('keeps the options of the released terms %s, and reports that %s changes', async (file, field, added) => {
     const earlier = readTerms(readFileSync(join(import.meta.dirname, `../../fixtures/released/${file}.json`)));
     const terms = await repeat(earlier);
@@ -172,7 +172,7 @@ describe('a study that is based on a simulation', () => {
       linear: { words: true },
       recipe: { dora: true, seed: 5, batch: earlier.recipe.batch },
     });
-    expect(changedFields(earlier, terms)).toContain('steps.fitted');
+    expect(changedFields(earlier, terms)).toContain('recipe.federation.steps.fitted');
   });
 
   it('sends no word statistics with --no-words', async () => {

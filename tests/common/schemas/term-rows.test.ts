@@ -4,8 +4,9 @@ import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import { renderMessage, sentence } from '../../../src-enclave/common/i18n/sentence.ts';
 import { studyView } from '../../support/screens/study-views.ts';
+import { changedTerms, type TermsChange } from '../../support/federation/changed-terms.ts';
 
-const { steps: _steps, ...plain } = studyView().terms;
+const plain = studyView().terms;
 const steps = { leastRows: 4, passes: 3, fitted: [], rates: {}, restarts: 2 };
 const split = { cut: 2, format: 'int8', noise: 0.5 } as const;
 const privacy = { epsilon: 8, delta: 1e-5 };
@@ -13,11 +14,8 @@ const masks = { rule: 'mean', secure: true } as const;
 const head = { steps: 60, rate: 1, penalty: 0, tensors: [] };
 const linear = { words: true, maxBytes: 1000, isFinal: true } as const;
 const startSeconds = 3 * 86_400;
-const termsWith = (more: Partial<StudyTerms>, recipe: Partial<StudyTerms['recipe']> = {}): StudyTerms => ({
-  ...plain,
-  ...more,
-  recipe: { ...plain.recipe, ...recipe },
-});
+const termsWith = (more: TermsChange, recipe: Partial<StudyTerms['recipe']> = {}): StudyTerms =>
+  changedTerms(plain, { ...more, recipe });
 
 it.each([
   [termsWith({}), /the mean loss [^\n]* can be read by the server and the study office\n/],

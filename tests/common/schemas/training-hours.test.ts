@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { hoursFlag } from '../../../src-enclave/programs/cli/study/join-hours.ts';
-import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import {
   hoursConsequences,
   hoursTest,
@@ -8,6 +7,7 @@ import {
 } from '../../../src-enclave/common/schemas/study/training-hours.ts';
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
+import { changedTerms, type TermsChange } from '../../support/federation/changed-terms.ts';
 
 const nights = { from: '19:00', until: '07:00', hasWeekends: false, timeZone: 'Europe/Berlin' };
 
@@ -38,12 +38,12 @@ it('reads --hours', () => {
     expect(() => read(text), text).toThrow(/two different times/);
 });
 
-it.each<[Partial<StudyTerms>, RegExp]>([
+it.each<[TermsChange, RegExp]>([
   [{ deadlineSeconds: null }, /84 of the week’s 168 hours.*all hospitals wait/],
   [{ deadlineSeconds: 600, minimumHospitals: 3 }, /all hospitals wait/],
   [{ deadlineSeconds: 600 }, /train without your data/],
   [{ deadlineSeconds: 86_400 }, /wait for you/],
 ])('says what the hours mean under the terms %j', (change, words) => {
-  const terms = { ...sampleTerms(), hospitals: ['ash', 'birch', 'cedar'], minimumHospitals: 2, ...change };
+  const terms = changedTerms(sampleTerms(), { hospitals: ['ash', 'birch', 'cedar'], minimumHospitals: 2, ...change });
   expect(renderMessage(hoursConsequences(nights, terms))).toMatch(words);
 });

@@ -18,6 +18,7 @@ import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { changedTerms, type TermsChange } from '../../support/federation/changed-terms.ts';
 
 const secret = randomBytes(32);
 const office = generateKeyPairSync('ed25519').privateKey;
@@ -30,14 +31,16 @@ const terms = sampleTerms({
   counts: { feasibility: true, results: 'pooled' },
 });
 
-function read(change: Partial<StudyTerms>, policy = noPolicy) {
+function read(change: TermsChange, policy = noPolicy) {
   const invited = { hospital: 'ash', server: 'ws://127.0.0.1:1', expiresAt: '2099-01-01T00:00:00Z', policy };
-  return readInvitation(Buffer.from(makeInvitation({ ...invited, terms: { ...terms, ...change } }, secret, office)));
+  return readInvitation(
+    Buffer.from(makeInvitation({ ...invited, terms: changedTerms(terms, change) }, secret, office)),
+  );
 }
 const invalid: unknown = expect.objectContaining({ code: 'invitation-invalid' });
 const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
 
-it.each<[Partial<StudyTerms>, string]>([
+it.each<[TermsChange, string]>([
   [{ isSimulated: true }, '--simulated'],
   [{ flower: { app: 'a'.repeat(64) } }, '--flower'],
   [{ attestsHospitals: true }, '--attested-hospitals'],
@@ -55,7 +58,7 @@ it.each<[Partial<StudyTerms>, string]>([
   [{ counts: { results: 'by-hospital' } }, 'by hospital'],
   [{ counts: { results: 'pooled', validators: ['fir', 'oak'] } }, 'validating hospitals'],
 ])('a hospital refuses signed terms with %j', (change, reason) => {
-  expect(unattestedProblem({ ...terms, ...change })).toContain(reason);
+  expect(unattestedProblem(changedTerms(terms, change))).toContain(reason);
   expect(() => read(change)).toThrow(invalid);
 });
 

@@ -3,14 +3,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
-import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
+import { withdraw } from '../../support/withdraw.ts';
 import { StudyPermit } from '../../../src-enclave/workflows/runs/study-permit.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { changedTerms, type TermsChange } from '../../support/federation/changed-terms.ts';
 
 const [termsHash, nowMs, rows] = ['a'.repeat(64), () => Date.now(), shortRows(40)];
 const wordless = { linear: { words: false, maxBytes: 1 } };
@@ -23,8 +23,8 @@ async function hospital() {
   await importFile(data, path, questionAnswers());
   const [open, use] = [datasetAccess(data, nowMs), { dataset: 'questions', study: 'pilot', termsHash }];
   return {
-    takePart: async (id: string, change: Partial<StudyTerms> = {}, folder = temporaryFolder()) => {
-      const terms = { ...sampleTerms({ id }), linear: { words: true, maxBytes: 1 }, ...change };
+    takePart: async (id: string, change: TermsChange = {}, folder = temporaryFolder()) => {
+      const terms = changedTerms(sampleTerms({ id }), { linear: { words: true, maxBytes: 1 }, ...change });
       const permit = new StudyPermit(open, { ...use, terms, folder, hospital: 'ash', isCompared: false });
       await permit.begin();
       data.datasets.recordRoundBegun(`study-${id}-ash`, 1);

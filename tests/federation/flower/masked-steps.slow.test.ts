@@ -43,15 +43,14 @@ const bundle = Uint8Array.of(1, 2, 3);
 const app = createHash('sha256').update(bundle).digest('hex');
 const key = generateKeyPairSync('ec', { namedCurve: 'P-384' }).privateKey;
 const initialAdapter = toyAdapter();
-const withoutProofs: StudyTerms = {
-  ...sampleTerms(),
+const withoutProofs: StudyTerms = sampleTerms({
   hospitals: ['ash', 'birch', 'cedar'],
   minimumHospitals: 3,
   rounds: 2,
   deadlineSeconds: null,
   aggregation: { rule: 'mean', secure: true },
   steps: { leastRows: 4, passes: 1, fitted: [], rates: {} },
-};
+});
 
 const officeKey = Buffer.from(invited('ash').office, 'base64').toString('hex');
 const withProofs: StudyTerms = { ...withoutProofs, flower: { app, officeKey } };

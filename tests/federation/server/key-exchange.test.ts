@@ -12,7 +12,6 @@ import { membersCodeFlag } from '../../../src-enclave/programs/cli/study/join-me
 import { keyExchanger } from '../../../src-enclave/programs/hospital/key-exchange.ts';
 import { membersCode } from '../../../src-enclave/common/schemas/study/key-code.ts';
 import type { MembersView } from '../../../src-enclave/common/schemas/study/members.ts';
-import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { encodeFrame } from '../../../src-enclave/common/wire/federation-messages.ts';
 import { keyMessageIn, type KeyMessage } from '../../../src-enclave/common/wire/key-messages.ts';
 import type { Membership } from '../../../src-enclave/common/wire/masked-steps.ts';
@@ -22,6 +21,7 @@ import { openStudyCoordinator } from '../../../src-enclave/federation/server/ope
 import { StudyDatabase } from '../../../src-enclave/federation/server/study-database.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { initialAdapter, invitationFor, newDevice, office, refusalOf, toyTerms } from './toy-study.ts';
+import type { TermsChange } from '../../support/federation/changed-terms.ts';
 
 type Job = Parameters<typeof keyExchanger>[0]['job'];
 type Update = Extract<KeyMessage, { kind: 'member-keys' }>;
@@ -31,7 +31,7 @@ const unattested = { isSimulated: false, unattested: { serverKey: '7d'.repeat(32
 const accepts = (reader: Membership, hospital: string, signer: Membership): boolean =>
   isSignedByMember(reader, hospital, 'masks', signAsMember(signer, 'masks'));
 
-function openStudy(change: Partial<StudyTerms> = {}) {
+function openStudy(change: TermsChange = {}) {
   const aggregation = { rule: 'mean', secure: true } as const;
   const terms = toyTerms({ hospitals: three, minimumHospitals: 3, aggregation, ownKeys: true, ...change });
   const folder = temporaryFolder();

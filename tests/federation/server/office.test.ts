@@ -33,6 +33,7 @@ import {
   toyTrain,
   toyTerms,
 } from './toy-study.ts';
+import type { TermsChange } from '../../support/federation/changed-terms.ts';
 
 const { signal } = new AbortController();
 const policyOf = (version: number): string => simulatedPolicy.replace('"version":1', `"version":${version}`);
@@ -63,7 +64,7 @@ function joined(server: () => StudyServer, terms: StudyTerms, hospitals: readonl
   );
 }
 
-it.each<[string, Partial<StudyTerms>, string, RegExp]>([
+it.each<[string, TermsChange, string, RegExp]>([
   ['a hospital that trains', {}, 'cedar', /require every hospital/],
   ['a validator', { counts: { results: 'pooled', validators: ['fir', 'gum', 'hazel'] } }, 'fir', /office wait/],
 ])('an unattested study refuses to continue without %s', async (_who, change, hospital, reason) => {

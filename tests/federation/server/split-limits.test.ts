@@ -15,8 +15,7 @@ const never = (): never => {
 const work: ServerLayersWork = { train: never, model: never, limits };
 
 it('refuses a transfer that exceeds the maximum size of a part', async () => {
-  const { recipe, ...rest } = toyTerms();
-  const terms = { ...rest, recipe: { ...recipe, split: { cut: 2, format: 'fp32', noise: 0 } as const } };
+  const terms = toyTerms({ recipe: { split: { cut: 2, format: 'fp32', noise: 0 } } });
   const server = openedToyServer(temporaryFolder(), { terms, serverLayers: work });
   const takePart: NonNullable<ToyJoin['change']>['takePart'] = async function* (transport) {
     yield* [];

@@ -34,13 +34,13 @@ import {
 import { DeltaFiles } from '../../../src-enclave/federation/shared/sparse-deltas.ts';
 import { deltaReply } from '../../../src-enclave/federation/server/delta-requests.ts';
 import { ChannelError } from '../../../src-enclave/security/channel/errors.ts';
+import type { TermsChange } from '../../support/federation/changed-terms.ts';
 
 const { signal } = new AbortController();
 const split = { cut: 2, format: 'fp32', noise: 0 } as const;
 
-function splitTerms(change: Partial<StudyTerms> = {}): StudyTerms {
-  const terms = toyTerms(change);
-  return { ...terms, recipe: { ...terms.recipe, split } };
+function splitTerms(change: TermsChange = {}): StudyTerms {
+  return toyTerms({ ...change, recipe: { split } });
 }
 
 /** Adds the sum of all hidden states to every number. */
@@ -97,7 +97,7 @@ function splitHospital(
               termsHash: termsHash(terms),
               expectedShapes: shapesOf(initialAdapter),
               deltas: new DeltaFiles(temporaryFolder()),
-              rounds: terms.rounds,
+              rounds: terms.recipe.federation.rounds,
               examples: 6,
               key,
               prepare: async function* () {

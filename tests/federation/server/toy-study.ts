@@ -29,13 +29,14 @@ import { openGate } from '../../support/federation/open-gate.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { toyAdapter } from '../toy-federation.ts';
+import type { TermsChange } from '../../support/federation/changed-terms.ts';
 
 export const studySecret = randomBytes(32);
 export const office = generateKeyPairSync('ed25519').privateKey;
 export const officeKey = Buffer.from(devicePublicBytes(createPublicKey(office))).toString('hex');
 export const initialAdapter = toyAdapter();
 
-export function toyTerms(change: Partial<StudyTerms> = {}): StudyTerms {
+export function toyTerms(change: TermsChange = {}): StudyTerms {
   return sampleTerms({ minimumHospitals: 1, rounds: 2, initialAdapter: adapterHash(initialAdapter), ...change });
 }
 

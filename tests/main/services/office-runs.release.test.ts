@@ -97,9 +97,8 @@ it('creates a study from the form, and runs its server whenever the app is open'
   ]);
   const { fileName = '' } = (await first.api.office.save({ id, what: { file: 'koln.cloister-study' } })) ?? {};
   expect(readInvitation(await readFile(join(first.exportsFolder, fileName))).invitation.terms).toMatchObject({
-    recipe: { labels: ['chest', 'skin, hair'] },
+    recipe: { labels: ['chest', 'skin, hair'], federation: { aggregation: { secure: true } } },
     meanings: { chest: 'Heart or lungs; not ribs' },
-    aggregation: { secure: true },
   });
   await expect(first.api.office.save({ id, what: { file: '../office-key.pem' } })).rejects.toThrow(
     'folder does not contain',
@@ -137,7 +136,7 @@ it('passes the recipe of a simulation on to a study, except for what the form ch
     serving: 'simulated',
   });
   expect(await api.office.draft(form)).toMatchObject({
-    terms: { recipe: { rank: 2, keptLayers: 5, learningRate: training.learningRate, whole: true } },
+    terms: { recipe: { rank: 2, frozenLayers: 5, learningRate: training.learningRate, whole: true } },
     differences: ['reading', 'wordCounts'],
   });
 });

@@ -33,7 +33,7 @@ async function saved(
   encoder = clinical,
 ) {
   const options = parseTrainOptions(flags, { cores: 1, storeRoot: '' });
-  const definition = defineModel(encoder, options, { task, classes: 2, keptLayers: options.frozenLayers ?? 0 });
+  const definition = defineModel(encoder, options, { task, classes: 2, frozenLayers: options.frozenLayers ?? 0 });
   const flat = Float32Array.from({ length: definition.layout.length }, (_, at) => Math.sin(at) / 10);
   const [folder, parameters] = [temporaryFolder(), splitParameters(definition.layout, flat)];
   await saveAdapter(folder, {

@@ -21,7 +21,9 @@ it.each([
   [32, 4],
   [2000, 5],
 ])('creates a study of %i labels with revision %i', async (count, revision) => {
-  expect(JSON.parse(await studyOf(count))).toMatchObject({ terms: { steps: { linear: { revision } } } });
+  expect(JSON.parse(await studyOf(count))).toMatchObject({
+    terms: { recipe: { federation: { linear: { revision } } } },
+  });
 });
 
 it('refuses more labels, and a head that no message can hold', async () => {

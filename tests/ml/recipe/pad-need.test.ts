@@ -12,6 +12,7 @@ import type { Fit } from '../../../src-enclave/ml/training/linear/sums.ts';
 import { makeStudyOnDisk } from '../../support/federation/study-on-disk.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder, width } from '../../support/linear-rows.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { changedTerms } from '../../support/federation/changed-terms.ts';
 
 const smallTerms = async () => (await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] })).terms;
 const steps = { leastRows: 4, passes: 3, fitted: [], rates: {} };
@@ -28,9 +29,9 @@ it('covers a linear stage with a vocabulary of 14,000 words, within a factor of 
     for (let next = fit.next(); next.done !== true; next = fit.next(yield next.value)) sent += 4 * next.value.length;
   }
   await new LinearSite({ ...shape, train, encoder: toyEncoder }).run(counted());
-  const terms = { ...(await smallTerms()), steps };
+  const terms = changedTerms(await smallTerms(), { steps });
   const linear = { words: true, maxBytes: maxSumBytes({ outputs: 2, width, words: true }) };
-  const added = padBytesAtMost({ ...terms, steps: { ...steps, linear } }, 50) - padBytesAtMost(terms, 50);
+  const added = padBytesAtMost(changedTerms(terms, { steps: { ...steps, linear } }), 50) - padBytesAtMost(terms, 50);
   expect(added).toBeGreaterThan(sent);
   expect(added).toBeLessThan(4 * sent);
 });
@@ -39,7 +40,12 @@ it('covers the planned steps with two restarts and a doubled last round, for any
   const small = await smallTerms();
   const open = ['epochs', 'batch'] as const;
   const recipe = { ...small.recipe, batch: 16 };
-  const terms = { ...small, recipe, rounds: 3, adapterBytes: 1e7, steps: { ...steps, fitted: [...open], restarts: 2 } };
+  const terms = changedTerms(small, {
+    recipe,
+    rounds: 3,
+    adapterBytes: 1e7,
+    steps: { ...steps, fitted: [...open], restarts: 2 },
+  });
   const plan = steppingPlan({ task: 'pair', rounds: 3, passes: 3, batch: 16, open });
   for (let rows = 5; rows < 50_000; rows = Math.ceil(1.1 * rows))
     for (const known of [{ isLong: false }, { isLong: true, maxEpochs: 6 }]) {

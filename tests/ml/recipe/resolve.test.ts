@@ -6,13 +6,14 @@ import type { GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import type { DataFacts, FederationOptions, ModelFacts } from '../../../src-enclave/ml/recipe/facts.ts';
 import { resolveRecipe } from '../../../src-enclave/ml/recipe/resolve.ts';
-import { warmupOf, steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
-import { plannedTraining, recipeOfTerms, termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
+import { steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
+import { termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
 import { passesOf } from '../../../src-enclave/ml/recipe/recipe.ts';
 import { scheduledNumbers } from '../../../src-enclave/ml/recipe/split.ts';
 import { withModelTargets } from '../../../src-enclave/ml/recipe/model-targets.ts';
+import { studyRecipeSchema } from '../../../src-enclave/common/schemas/study/stored-terms.ts';
 
 const headSteps = { steps: 60, rate: 1 / 32, penalty: 1, tensors: ['classifier.weight'] };
 const model: ModelFacts = {
@@ -73,7 +74,7 @@ it('is left open if the row counts are unknown, and the server then fits it as a
   const unknown = resolve(null, { together: 'steps' }).recipe;
   const known = resolve(dataOf([100, 100]), { together: 'steps' }).recipe;
   expect(unknown.federation?.steps?.fitted).toEqual(['batch', 'epochs', 'learningRate', 'headLearningRate']);
-  expect(known.federation?.steps?.fitted).toEqual([]);
+  expect(known.federation?.steps?.fitted).toEqual(['epochs']);
   const [later, now] = [unknown, known].map((recipe) => steppingOf(recipe, () => 1)?.lengthFor(200));
   expect(later).toEqual({ ...now, rateShare: known.learningRate / unknown.learningRate });
 });
@@ -119,18 +120,12 @@ it('trains only the head under differential privacy, unless the user chose an ad
   expect(resolve(dataOf([500]), null, { epsilon: '3', rank: '2' }).recipe.adapter).toBe('lora');
 });
 
-it.each(['steps', 'rounds'] as const)(
-  'stores a recipe for %s in terms that convert back to the same terms',
-  (together) => {
-    const { definition } = tinySession('bert', meanHead(), lora);
-    const terms = termsOfRecipe(
-      resolve(dataOf([100, 100], true), { together }, { frozenLayers: '4' }).recipe,
-      definition,
-    );
-    expect(terms.recipe.keptLayers).toBe(4);
-    expect(termsOfRecipe(recipeOfTerms(terms), definition)).toEqual(terms);
-  },
-);
+it.each(['steps', 'rounds'] as const)('terms store a recipe for %s as it is', (together) => {
+  const { definition } = tinySession('bert', meanHead(), lora);
+  const { recipe } = resolve(dataOf([100, 100], true), { together }, { frozenLayers: '4' });
+  const stored: unknown = JSON.parse(JSON.stringify(termsOfRecipe(recipe, definition).recipe));
+  expect(studyRecipeSchema.parse(stored)).toStrictEqual({ ...recipe, frozenLayers: 4 });
+});
 
 describe('the linear stage', () => {
   const stageOf = (federation: Partial<FederationOptions>, flags: GivenFlags = {}) =>
@@ -178,7 +173,7 @@ describe('entity recognition', () => {
       (mode) => resolve(data, mode, flags).recipe,
     );
     expect(recipes.map(passesOf)).toEqual([8, 8, 16, 6]);
-    expect(recipes.map(warmupOf)).toEqual([0.06, 0.06, 0.06, 0.06]);
+    expect(recipes.map(({ warmupFraction }) => warmupFraction)).toEqual([0.06, 0.06, 0.06, 0.06]);
   });
 
   it('is planned by the server of a split study as in a simulation', () => {
@@ -231,12 +226,8 @@ describe('entity recognition', () => {
       expect(rateShares(data, null, { ...flags, ...chosen })).toEqual(shares);
     });
 
-    it('records the factor in a run’s plan, and only the resulting rates in a study’s terms', () => {
-      const { recipe } = resolve(null, inSteps, flags, wide);
-      expect(plannedTraining(recipe).rateFactor).toBe(0.25);
-      const terms = termsOfRecipe(recipe, tinySession('bert', meanHead(), lora).definition);
-      expect(terms.recipe.learningRate).toBe(0.003 / 4);
-      expect(terms.recipe).not.toHaveProperty('rateFactor');
+    it('records the factor beside the resulting rates', () => {
+      expect(resolve(null, inSteps, flags, wide).recipe).toMatchObject({ rateFactor: 0.25, learningRate: 0.003 / 4 });
     });
   });
 
@@ -280,7 +271,7 @@ describe('a generative model', () => {
   ])('reads %i rows %i times in every mode, with warm-up', (rows, epochs) => {
     const recipes = modes.map((mode) => resolve(dataOf([rows / 2, rows / 2]), mode, flags).recipe);
     expect(recipes.map(passesOf)).toEqual(modes.map(() => epochs));
-    expect(recipes.map(warmupOf)).toEqual(modes.map(() => 0.06));
+    expect(recipes.map(({ warmupFraction }) => warmupFraction)).toEqual(modes.map(() => 0.06));
   });
 
   it('in a synchronous study reads 80 rows three times', () => {

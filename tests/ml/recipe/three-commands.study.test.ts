@@ -162,7 +162,7 @@ describe('study --like', () => {
       batch: planned.batchSize,
       learningRate: planned.learningRate,
     });
-    expect(terms.recipe.keptLayers).toBe(planned.cut);
+    expect(terms.recipe.frozenLayers).toBe(planned.cut);
   });
 
   it('lets flags override the run, and reports each difference', async () => {
@@ -201,7 +201,7 @@ describe('study --like', () => {
     ]);
     const { lines } = await cliHere(['study', 'study', ...flags], root, join(root, 'home'));
     expect(JSON.parse(lines.at(-1) ?? '')).toMatchObject({
-      terms: { recipe: { keptLayers: 1 } },
+      terms: { recipe: { frozenLayers: 1 } },
       differences: ['other'],
     });
   });

@@ -62,11 +62,14 @@ it('counts the hidden states of a split study, and warns of truncation', async (
 
 it('names the weights and the length that fit into the memory', async () => {
   const {
-    linear: _linear,
     recipe: { window: _window, ...recipe },
     ...rest
   } = await termsOf({ expectedTokens: '200' });
-  const terms: StudyTerms = { ...rest, recipe: { ...recipe, task: 'generation', maxTokens: 4096, batch: 1 } };
+  const federation = { ...recipe.federation, linear: undefined };
+  const terms: StudyTerms = {
+    ...rest,
+    recipe: { ...recipe, federation, task: 'generation', maxTokens: 4096, batch: 1 },
+  };
   const weightBytes = { stored: 16e9, int8: 8e9, int4: 5e9 };
   const warned = (availableBytes: number, weights?: 'int4'): string =>
     renderMessage(costWarnings(sampleCost({ terms, weights }, { availableBytes, weightBytes })));

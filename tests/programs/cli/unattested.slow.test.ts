@@ -45,8 +45,7 @@ it('creates a real, closed, synchronous study in which every sum needs all hospi
   expect(terms).toMatchObject({
     isSimulated: false,
     minimumHospitals: 4,
-    aggregation: { secure: true },
-    steps: { linear: { words: false } },
+    recipe: { federation: { mode: 'steps', aggregation: { secure: true }, linear: { words: false } } },
   });
   expect(await run('invite --study wards --hospital fir')).toMatchObject(refusal(2, 'option-invalid', 'adding'));
   expect(await run('invite --study wards --hospital ash')).toMatchObject({ exitCode: 0 });
@@ -96,8 +95,7 @@ it.each([ownServer, flower])(
     const { terms, text, warnings, advice } = await create(flags);
     expect(terms).toMatchObject({
       minimumHospitals: 4,
-      aggregation: { secure: true },
-      steps: { linear: { words: false } },
+      recipe: { federation: { mode: 'steps', aggregation: { secure: true }, linear: { words: false } } },
     });
     expect([terms.mayAddHospitals, drawsFromAll(terms), warnings]).toEqual([undefined, true, []]);
     expect(text).toMatch(/a dishonest operator[^]*independent of the study office[^]*every sum needs all hospitals/);
@@ -116,7 +114,7 @@ it.each([
   const { terms, text, warnings, invitation, officeKey } = await create(`${flower} ${flags}`);
   expect(warnings).toEqual([]);
   expect(text).toMatch(new RegExp(`Caution +This study departs .*${risk}`));
-  expect(text.includes('sends data only with secure aggregation')).toBe(terms.steps !== undefined);
+  expect(text.includes('sends data only with secure aggregation')).toBe(terms.stepping !== undefined);
   expect(terms.flower?.officeKey).toBe(officeKey);
   expect(invitation.membership).toBeDefined();
 });
@@ -128,7 +126,11 @@ it('warns about a Flower app that does not check its nodes', async () => {
 
 it('keeps a simulated study in rounds on Flower open to every node', async () => {
   const { terms, warnings, advice } = await create(`${flower} --simulated --rounds 3`);
-  expect(terms).toMatchObject({ aggregation: 'fedavg', minimumHospitals: 2, mayAddHospitals: true });
+  expect(terms).toMatchObject({
+    recipe: { federation: { aggregation: 'fedavg' } },
+    minimumHospitals: 2,
+    mayAddHospitals: true,
+  });
   expect([terms.flower?.officeKey, warnings, advice]).toEqual([undefined, [], []]);
 });
 

@@ -3,15 +3,15 @@
 import { expect, it } from 'vitest';
 import { pageOfStudy } from '../../../src-enclave/programs/desktop/models/colleagues-pages.ts';
 import { noBytes, type HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
-import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { noisyStudy } from '../../support/screens/study-views.ts';
 import { officeSource } from '../../support/screens/paper-samples.ts';
+import type { TermsChange } from '../../support/federation/changed-terms.ts';
 
 const steps = { leastRows: 4, passes: 3, fitted: [], rates: {} };
 const flower = { app: 'f'.repeat(64) };
 
-function page(change: Partial<StudyTerms>, told: readonly HospitalEvent[] = [], language: 'en' | 'de' = 'en'): string {
+function page(change: TermsChange, told: readonly HospitalEvent[] = [], language: 'en' | 'de' = 'en'): string {
   const terms = sampleTerms(change);
   const agreement = {
     atMs: 0,

@@ -9,7 +9,6 @@ import { DisclosureGate, type GateOptions } from '../../../src-enclave/programs/
 import { StudySchedule } from '../../../src-enclave/programs/hospital/study-schedule.ts';
 import { clear } from '../../../src-enclave/programs/hospital/message-contents.ts';
 import { noJournal, openResponseJournal } from '../../../src-enclave/programs/hospital/response-journal.ts';
-import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { encodeCountFrame } from '../../../src-enclave/common/wire/count-messages.ts';
 import { encodeFrame } from '../../../src-enclave/common/wire/federation-messages.ts';
 import { encodeSplitMessage, noStatesKey } from '../../../src-enclave/common/wire/split-messages.ts';
@@ -17,6 +16,7 @@ import { encodeTensorFrame } from '../../../src-enclave/common/wire/tensor-frame
 import { sealRecords } from '../../../src-enclave/security/storage/sealed-records.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { changedTerms, type TermsChange } from '../../support/federation/changed-terms.ts';
 
 const hash = 'ab'.repeat(32);
 const sender = { participant: 'ash', planHash: hash };
@@ -36,10 +36,10 @@ const step = (more: object = {}): Uint8Array => {
 const gradient = encodeFrame({ kind: 'gradient', round: 1, step: 1, ...sender, examples: 4, loss: 1 }, values);
 const join = (more: object = {}): Uint8Array => encodeFrame({ kind: 'join', ...sender, ...more }, null);
 
-function open(terms: Partial<StudyTerms>, options: Partial<GateOptions> = {}) {
+function open(terms: TermsChange, options: Partial<GateOptions> = {}) {
   const { client, server } = memoryTransport();
   const gate = new DisclosureGate({
-    terms: { ...sampleTerms(), hospitals: ['ash', 'birch', 'cedar'], ...terms },
+    terms: changedTerms(sampleTerms(), { hospitals: ['ash', 'birch', 'cedar'], ...terms }),
     hospital: 'ash',
     hasNoise: false,
     rows: 'a file',
@@ -56,7 +56,7 @@ function open(terms: Partial<StudyTerms>, options: Partial<GateOptions> = {}) {
   return { gate, transport, ask, sentFrames: () => server.pendingFrames() };
 }
 
-it.each<[string, Partial<StudyTerms>, Uint8Array, Partial<GateOptions>?]>([
+it.each<[string, TermsChange, Uint8Array, Partial<GateOptions>?]>([
   ['an unknown message', {}, encodeTensorFrame({ kind: 'statistics', ...sender, ages: [71] }, null)],
   ['an unknown field', {}, encodeTensorFrame({ kind: 'join', ...sender, ages: [71] }, null)],
   ['values on a message that has none', {}, encodeTensorFrame({ kind: 'farewell', ...sender }, values)],
@@ -85,7 +85,7 @@ it.each<[string, Partial<StudyTerms>, Uint8Array, Partial<GateOptions>?]>([
   expect(sentFrames()).toBe(0);
 });
 
-it.each<[string, Partial<StudyTerms>, Uint8Array]>([
+it.each<[string, TermsChange, Uint8Array]>([
   ['a step of the head that the terms lack', { steps }, step({ isHeadOnly: true })],
   ['a readable gradient under secure aggregation', { steps, aggregation: secure }, step()],
   ['a round in synchronous training', { steps }, announce(1)],
@@ -178,7 +178,7 @@ describe('the schedule', () => {
   const head = { steps: 60, rate: 1, penalty: 1, tensors: ['sum'] };
   const inSums = { steps: { ...steps, head }, aggregation: secure };
 
-  it.each<[RegExp, Partial<StudyTerms>, readonly Uint8Array[]]>([
+  it.each<[RegExp, TermsChange, readonly Uint8Array[]]>([
     [/round 4 of a study with 3 rounds/, {}, [announce(3), announce(4)]],
     [/already over/, {}, [announce(2), announce(1)]],
     [/already over/, {}, [announce(1), announce(1), announce(1, otherModel(1))]],

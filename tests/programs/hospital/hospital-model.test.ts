@@ -2,6 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { openHospitalModel } from '../../../src-enclave/programs/hospital/hospital-model.ts';
 import { makeStudyOnDisk } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { changedTerms } from '../../support/federation/changed-terms.ts';
 
 it.each([
   ['a real hospital', 8, null],
@@ -10,7 +11,7 @@ it.each([
   const study = await makeStudyOnDisk(temporaryFolder());
   const job = study.job('ash', study.invite('ash', 'ws://127.0.0.1:1'));
   const model = await openHospitalModel(
-    { ...study.terms, linear: { words: false, maxBytes: 1, revision: 2 } },
+    changedTerms(study.terms, { linear: { words: false, maxBytes: 1, revision: 2 } }),
     { ...job, hospital: 'ash', evaluatesShared: rows === null, data: { ...job.data, rows: rows && [...rows] } },
     { openData: () => Promise.reject(new Error('no dataset is registered')) },
   );

@@ -9,6 +9,7 @@ import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { meanHead, tinySession, tinyTexts } from '../../ml/training/tiny-models.ts';
 import { roundTrainer, type LocalRound, type Site } from '../../../src-enclave/federation/local/trainer.ts';
 import { splitParameters, type ParameterLayout } from '../../../src-enclave/ml/engine/parameter-layout.ts';
+import { changedTerms } from '../../support/federation/changed-terms.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-hospital-site-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -57,7 +58,7 @@ it.each([
   [5, 1],
 ] as const)('%i rows in batches of 4 get %i warm-up steps', async (rows, warmupSteps) => {
   const { definition } = tinySession('bert', meanHead(), { kind: 'head' });
-  const terms = sampleTerms({ recipe: { ...sampleTerms().recipe, epochs: 1, batch: 4, tuningPolicy: 5 } });
+  const terms = sampleTerms({ recipe: { epochs: 1, batch: 4, tuningPolicy: 5, warmupFraction: 0.06 } });
   const [hospital = ''] = terms.hospitals;
   const model = { definition, train: tinyTexts(meanHead(), rows) };
   const site = hospitalSite({ invitation: { terms, hospital }, job: {}, model, folder });
@@ -67,7 +68,7 @@ it.each([
 
 it('a hospital cannot set its own ε in synchronous training', () => {
   expect(effectivePrivacy(asked(), {})).toBeNull();
-  const together = { ...asked(), steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
+  const together = changedTerms(asked(), { steps: {} });
   expect(() => effectivePrivacy(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(
     /all hospitals share one differential privacy setting/,
   );

@@ -6,9 +6,9 @@ import { expect, it } from 'vitest';
 import { HospitalStatusFile } from '../../../src-enclave/programs/hospital/hospital-status-file.ts';
 import type { HospitalEvent, WorkEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import { statusFileName, statusFileSchema } from '../../../src-enclave/common/ipc/status-file.ts';
-import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import type { TermsChange } from '../../support/federation/changed-terms.ts';
 
 const proof = { kind: 'simulated', class: 'simulated', facts: {}, validUntilMs: null, checks: [] };
 const numbers = { loss: 0.5, learningRate: 1, gradientNorm: 1, tokens: 1, seconds: 1 };
@@ -23,7 +23,7 @@ const warning = { kind: 'warning', code: 'late', message: 'A warning.' } as cons
 const start = '1970-01-01T00:00:00.000Z';
 
 /** The sentence after these events, all at the same time. */
-async function sentenceAfter(events: readonly HospitalEvent[], change: Partial<StudyTerms> = {}): Promise<string> {
+async function sentenceAfter(events: readonly HospitalEvent[], change: TermsChange = {}): Promise<string> {
   const folder = temporaryFolder();
   const terms = sampleTerms({
     rounds: 2,

@@ -22,7 +22,7 @@ it('computes a gradient from at least the terms’ minimum of rows, or from all 
         evaluator: logitEvaluatorOf(sampleTerms().recipe),
         frozen: () => Promise.reject(new Error('no head is fitted first')),
       },
-      { terms: { ...sampleTerms(), steps: plan }, hospital: 'ash' },
+      { terms: sampleTerms({ steps: plan }), hospital: 'ash' },
       { path: '', sums: memoryJournal(), linear: memoryJournal() },
     );
     const place = { round: 1, step: 1, steps: 1, before: 0, ahead: 0, part: 0, rate: 1 };

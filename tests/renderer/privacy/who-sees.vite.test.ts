@@ -4,6 +4,7 @@ import { correctGuessesPerHundred } from '../../../src-renderer/features/privacy
 import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
 import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/screens/study-views.ts';
 import { unattested } from '../../support/screens/unattested-scenarios.ts';
+import { changedTerms } from '../../support/federation/changed-terms.ts';
 
 it('says what the server’s operator, the other hospitals and the office see in each training mode', () => {
   const of = (study: ReturnType<typeof hardwareStudy>) => Object.values(seenBy(study));
@@ -20,7 +21,7 @@ it('says what the server’s operator, the other hospitals and the office see in
 it('derives the description of what the server sees from the table of disclosures', () => {
   const steps = { leastRows: 4, passes: 1, fitted: [], rates: {}, restarts: 1 };
   const view = ({ terms }: ReturnType<typeof hardwareStudy>, hasNoise: boolean, language: 'en' | 'de' = 'en') =>
-    renderMessage(describeServerView({ ...terms, steps }, { hasNoise }), language);
+    renderMessage(describeServerView(changedTerms(terms, { steps }), { hasNoise }), language);
   expect(view(hardwareStudy(), false)).toMatch(
     /^From your hospital alone: the number of rows, label counts,? and gradients\. Text/,
   );

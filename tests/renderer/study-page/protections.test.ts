@@ -3,11 +3,12 @@ import type { StudyTerms, StudyView } from '../../../src-main/contract/index.ts'
 import { protectionsOf } from '../../../src-renderer/features/study-page/protections.ts';
 import { finishedStudy } from '../../support/screens/study-views.ts';
 import { unattested } from '../../support/screens/unattested-scenarios.ts';
+import { changedTerms, type TermsChange } from '../../support/federation/changed-terms.ts';
 
 const study = unattested({ ...finishedStudy(), hidingEpsilon: null });
 const terms: StudyTerms = { ...study.terms, ownKeys: true };
-const idsOf = (own: StudyView | null, change: Partial<StudyTerms> = {}): string[] =>
-  protectionsOf({ ...terms, ...change }, own).map(({ id }) => id);
+const idsOf = (own: StudyView | null, change: TermsChange = {}): string[] =>
+  protectionsOf(changedTerms(terms, change), own).map(({ id }) => id);
 
 function withMembers(state: 'confirmed' | 'unconfirmed'): StudyView {
   return { ...study, progress: { ...study.progress, members: { code: '', members: [], awaited: [], state } } };

@@ -6,9 +6,13 @@ import { TwoSides } from '../../../src-renderer/features/trust/two-sides.tsx';
 import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
 import { hardwareStudy, sendingStudy } from '../../support/screens/study-views.ts';
 import { changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
+import { changedTerms } from '../../support/federation/changed-terms.ts';
 
 const study = hardwareStudy();
-const secure: StudyView = { ...study, terms: { ...study.terms, aggregation: { rule: 'mean', secure: true } } };
+const secure: StudyView = {
+  ...study,
+  terms: changedTerms(study.terms, { aggregation: { rule: 'mean', secure: true } }),
+};
 
 function validating({ terms, ...view }: StudyView, validators: string[]): StudyView {
   return { ...view, hospital: 'fir', validates: true, terms: { ...terms, counts: { results: 'pooled', validators } } };

@@ -70,7 +70,7 @@ describe('terms', () => {
     ['with a hospital twice', { hospitals: ['ash', 'ash'] }, /cloister study/],
     ['with a minimum that cannot be reached', { minimumHospitals: 3 }, /cloister study/],
     ['with something that this version does not know', { extra: 1 }, /Update Cloister/],
-    ['of a newer form', { schema: 2 }, /Update Cloister/],
+    ['of a newer form', { schema: 3 }, /Update Cloister/],
   ])('%s are refused', (_, change, advice) => {
     expect(() => readTerms(Buffer.from(JSON.stringify({ ...terms, ...change })))).toThrow(
       refusal('study-invalid', advice),

@@ -17,7 +17,7 @@ const cases: readonly (readonly [string, object, RegExp])[] = [
   ['an unknown choice', { recipe: { ...known.recipe, adapter: 'later' } }, update],
   ['a higher schema', { schema: 99, rounds: 'adaptive' }, update],
   ['a missing choice', { recipe: { ...known.recipe, adapter: undefined } }, damaged],
-  ['a misspelt term', { rounds: undefined, ruonds: 3 }, damaged],
+  ['a misspelt term', { channel: undefined, chanel: 'pad' }, damaged],
 ];
 
 it.each(cases)(

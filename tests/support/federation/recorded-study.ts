@@ -142,9 +142,9 @@ const tunnelTo =
   };
 
 async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles, clock: Clock): Promise<Server> {
-  if (terms.steps === undefined) {
+  if (terms.recipe.federation.mode === 'rounds') {
     const flower = await openFlowerRounds();
-    flower.run(termsHash(terms), initialAdapter, terms.rounds);
+    flower.run(termsHash(terms), initialAdapter, terms.recipe.federation.rounds);
     return { connectAs: () => tunnelTo(flower.address), log: [] };
   }
   const idOf = (hospital: string): string => String(1000 + terms.hospitals.indexOf(hospital));

@@ -1,10 +1,11 @@
 // Terms of a study that is about nothing: for tests and measurements of what surrounds them.
 
 import { termsSchema, type StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
+import { changedTerms, type TermsChange } from './changed-terms.ts';
 
-export function sampleTerms(change: Partial<StudyTerms> = {}): StudyTerms {
-  return termsSchema.parse({
-    schema: 1,
+export function sampleTerms(change: TermsChange = {}): StudyTerms {
+  const terms: StudyTerms = {
+    schema: 2,
     release: '0.6.0',
     id: 'sample',
     title: 'Sample',
@@ -29,15 +30,18 @@ export function sampleTerms(change: Partial<StudyTerms> = {}): StudyTerms {
       learningRate: 1e-3,
       headLearningRate: 1e-3,
       seed: 1,
+      warmupFraction: 0,
+      frozenLayers: 0,
+      headFirst: null,
+      restarts: null,
+      federation: { mode: 'rounds', rounds: 3, aggregation: 'fedavg' },
     },
     hospitals: ['ash', 'birch'],
     minimumHospitals: 2,
-    rounds: 3,
     deadlineSeconds: null,
-    aggregation: 'fedavg',
     channel: 'keystream',
     initialAdapter: 'b'.repeat(64),
     adapterBytes: 1000,
-    ...change,
-  });
+  };
+  return termsSchema.parse(changedTerms(terms, change));
 }

@@ -11,8 +11,7 @@ import { studyFiles, type StudyTerms } from '../../../src-enclave/common/schemas
 import { createStudy, type StudyChoices } from '../../../src-enclave/workflows/studies/create-study.ts';
 import { writeSmallData } from '../cli-data.ts';
 import { writeTinyModel } from '../tiny-model.ts';
-import { recipeOfTerms } from '../../../src-enclave/ml/recipe/stored.ts';
-import { minRowsPerHospital } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
+import { changedRecipe, type RecipeChange } from './changed-terms.ts';
 
 export const simulatedPolicy = JSON.stringify({
   schema: 1,
@@ -37,13 +36,8 @@ export type StudyOnDisk = {
   readonly job: (hospital: string, invitation: string) => HospitalJob;
 };
 
-/** What differs from the small study. The recipe is given as the terms store it. */
-export type StudyChanges = Partial<
-  Omit<StudyChoices, 'recipe'> & Pick<StudyTerms, 'recipe' | 'rounds' | 'aggregation'>
-> & {
-  /** Hospitals train synchronously. The default is training in rounds. */
-  readonly steps?: Pick<NonNullable<StudyTerms['steps']>, 'fitted' | 'restarts' | 'head' | 'linear'>;
-};
+/** What differs from the small study, which trains in rounds. */
+export type StudyChanges = Partial<Omit<StudyChoices, 'recipe'>> & Omit<RecipeChange, 'linear'>;
 
 export const smallRecipe: StudyTerms['recipe'] = {
   task: 'pair',
@@ -63,10 +57,16 @@ export const smallRecipe: StudyTerms['recipe'] = {
   learningRate: 2e-3,
   headLearningRate: 5e-3,
   seed: 11,
+  warmupFraction: 0,
+  frozenLayers: 0,
+  headFirst: null,
+  restarts: null,
+  federation: { mode: 'rounds', rounds: 5, aggregation: defaultAggregation },
 };
 
 export async function makeStudyOnDisk(folder: string, changes: StudyChanges = {}): Promise<StudyOnDisk> {
-  const { recipe = smallRecipe, rounds = 5, aggregation, steps, ...choices } = changes;
+  const { recipe = {}, rounds = 5, aggregation, steps = null, ...choices } = changes;
+  const hasWarmup = steps !== null || recipe.split?.linear !== undefined;
   const model = await writeTinyModel(join(folder, 'tiny'));
   writeSmallData(folder, { train: 96, validation: 8, test: 8 });
   const hospitals = choices.hospitals ?? ['ash', 'birch', 'cedar', 'elm'];
@@ -84,12 +84,12 @@ export async function makeStudyOnDisk(folder: string, changes: StudyChanges = {}
     model,
     licence: 'none',
     storeRoot: join(folder, 'store'),
-    recipe: recipeOfTerms({
-      recipe,
+    recipe: changedRecipe(smallRecipe, {
+      recipe: { ...recipe, ...(hasWarmup && { warmupFraction: 0.06 }) },
       rounds,
       // The server trains where a study is split.
       aggregation: aggregation ?? (recipe.split === undefined ? defaultAggregation : 'fedavg'),
-      ...(steps && { steps: { leastRows: minRowsPerHospital, passes: rounds * recipe.epochs, rates: {}, ...steps } }),
+      steps,
     }),
     ...choices,
   });

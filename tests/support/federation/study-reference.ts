@@ -142,6 +142,6 @@ export class StudyReference {
     if (!this.#steps.length && !this.#openStep && !this.#contributors.get(round)?.size) this.#fitLinearStage();
     this.#applyOpenStep();
     this.completed = round;
-    if (round === this.#terms.rounds) this.end = { cause: 'completed', left: [] };
+    if (round === this.#terms.recipe.federation.rounds) this.end = { cause: 'completed', left: [] };
   }
 }

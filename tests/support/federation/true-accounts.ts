@@ -36,7 +36,7 @@ function expectTrueEnding(account: StudyAccount, { end, published, completed }: 
 export function expectTrueOfficeAccount(study: SteeredStudy, truth: StudyReference, view: OfficeView): OfficeAccount {
   const account = accountOf({ party: 'office', terms: study.terms, view });
   const { state, cause, rounds, model } = account;
-  expectTrueEnding(account, truth, study.terms.rounds);
+  expectTrueEnding(account, truth, study.terms.recipe.federation.rounds);
   expect(rounds.done, 'completed rounds').toBe(truth.completed);
   if (truth.end === null) {
     const states: AccountState[] = truth.isBlocked ? ['blocked'] : truth.isPaused ? ['paused'] : ['waiting', 'running'];
@@ -67,7 +67,7 @@ export function expectTrueOfficeAccount(study: SteeredStudy, truth: StudyReferen
 export function expectFinalAccount(study: SteeredStudy, truth: StudyReference, hospital: string): void {
   const account = hospitalAccountIn(study, hospital);
   const [use, { own, open }] = [truth.useOf(hospital), account.model];
-  expectTrueEnding(account, truth, study.terms.rounds);
+  expectTrueEnding(account, truth, study.terms.recipe.federation.rounds);
   expect((own?.steps ?? 0) + (open?.steps ?? 0), `steps of ${hospital}`).toBe(use.steps);
   if (truth.end !== null) expect({ own, open }, `rows of ${hospital}`).toEqual({ own: use, open: null });
   if (isUsed(use) || !truth.senders.has(hospital))
@@ -91,7 +91,8 @@ export function expectTrueHospitalAccount(study: SteeredStudy, truth: StudyRefer
   if (place !== 'running') return;
 
   if (truth.end !== null) {
-    if (study.at(hospital).process !== null) return expectTrueEnding(account, truth, study.terms.rounds);
+    if (study.at(hospital).process !== null)
+      return expectTrueEnding(account, truth, study.terms.recipe.federation.rounds);
     expect(isOver(account), `${hospital} has ended with ${study.at(hospital).failure?.message}`).toBe(true);
     return expectFinalAccount(study, truth, hospital);
   }

@@ -11,6 +11,7 @@ import { judged, madeUpRows } from '../counted-rows.ts';
 import { officeRecord } from './office-scenarios.ts';
 import { finishedStudy, invitedStudy, studyProgress, studyView } from './study-views.ts';
 import { responseLimitsOf } from '../../../src-enclave/ml/recipe/response-limits.ts';
+import { changedTerms } from '../federation/changed-terms.ts';
 
 const hospitals = ['ash', 'birch', 'cedar'];
 const { terms: usual, id, progress } = studyView();
@@ -140,7 +141,7 @@ export const countScenarios: readonly Scenario[] = [
     name: 'study-limits',
     place: study,
     state: () => {
-      const inSteps = { ...terms, steps: { leastRows: 4, passes: 3, fitted: [], rates: {} } };
+      const inSteps = changedTerms(terms, { steps: { passes: 3 } });
       return {
         ...emptyState(),
         studies: [{ ...invitedStudy(), terms: { ...inSteps, limits: responseLimitsOf(inSteps) } }],

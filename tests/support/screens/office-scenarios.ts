@@ -98,7 +98,7 @@ export function officeOf(
   return officeRecord({
     study: known && { ...known, study: terms.id, title: terms.title, isSimulated: terms.isSimulated, terms, officeKey },
     names: terms.names,
-    view: { ...view, rounds: terms.rounds, hospitals, refusals: [], ...shown },
+    view: { ...view, rounds: terms.recipe.federation.rounds, hospitals, refusals: [], ...shown },
     ...change,
   });
 }

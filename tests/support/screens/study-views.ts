@@ -3,6 +3,7 @@
 import type { StudyProgress, StudyRound, StudyView } from '../../../src-main/contract/index.ts';
 import { sampleTerms } from '../federation/sample-terms.ts';
 import { noProgress } from '../../../src-enclave/common/schemas/study/study-progress.ts';
+import { changedTerms } from '../federation/changed-terms.ts';
 
 const nowMs = Date.UTC(2026, 10, 27, 9, 30);
 
@@ -233,14 +234,12 @@ export function comparedStudy(): StudyView {
 /** An invitation to one that hides the people in the data, in rounds, and learns sums only. */
 export function noisyStudy(): StudyView {
   const study = invitedStudy();
-  const { recipe } = study.terms;
   return {
     ...study,
-    terms: {
-      ...study.terms,
-      recipe: { ...recipe, privacy: { epsilon: 8, delta: 1e-5 } },
+    terms: changedTerms(study.terms, {
+      recipe: { privacy: { epsilon: 8, delta: 1e-5 } },
       aggregation: { rule: 'mean', secure: true },
-    },
+    }),
     hidingEpsilon: 8,
   };
 }
@@ -257,7 +256,7 @@ export function wordCountingStudy(): StudyView {
     head: { steps: 60, rate: 0.02, penalty: 0.1, tensors: ['classifier.weight'] },
     linear: { words: true, maxBytes: 4_000_000 },
   };
-  return { ...study, terms: { ...study.terms, steps } };
+  return { ...study, terms: changedTerms(study.terms, { steps }) };
 }
 
 /** One that splits the model, while its hidden states go up. */

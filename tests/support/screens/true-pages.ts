@@ -141,7 +141,7 @@ export function sentencesOfStudyPage(
   const { recipe, model } = terms;
   return [
     `Training finished on ${longDayOf(finishedAtMs)}. Generated on ${longDayOf(nowMs)} by Cloister ${version} from the training logs.`,
-    `${progress.rounds.at(-1)?.hospitals} hospitals completed ${progress.rounds.length} of ${terms.rounds} rounds of federated training.`,
+    `${progress.rounds.at(-1)?.hospitals} hospitals completed ${progress.rounds.length} of ${terms.recipe.federation.rounds} rounds of federated training.`,
     `Rounds that used this hospital’s data: ${progress.rounds.length}; epochs: ${progress.rounds.length * recipe.epochs}.`,
     `${agreement.fileName}: ${count(agreement.trainRows)} rows in the training set and ${count(agreement.testRows)} in the test set. The test set was not used for training.`,
     `${bytes(relayTotal)} left this computer, encrypted for the study’s server. No rows were sent. The approved terms allow only the following:`,

@@ -228,7 +228,7 @@ export function sentencesOfStudy({ progress, terms, bytesOut, bytesIn, agreement
         ];
   const right = `${rightOf(test)} of ${test.examples}`;
   return [
-    `Finished after ${terms.rounds} rounds and tested on this hospital’s data. Accuracy is ${share} on the test rows (not used in training): ${right} correct.`,
+    `Finished after ${terms.recipe.federation.rounds} rounds and tested on this hospital’s data. Accuracy is ${share} on the test rows (not used in training): ${right} correct.`,
     `On similar data, expect ${interval(test)} (95% confidence interval). The jointly trained model is saved on this computer.`,
     share,
     `${bytes(bytesOut)} sent`,

@@ -5,6 +5,7 @@ import type { StudyView } from '../../../src-main/contract/index.ts';
 import { emptyState, type AppState, type Scenario } from './app-double.ts';
 import { officeOf } from './office-scenarios.ts';
 import { invitedStudy, studyView } from './study-views.ts';
+import { changedTerms } from '../federation/changed-terms.ts';
 
 const serverKey = '7d'.repeat(32);
 
@@ -13,14 +14,13 @@ export function unattested({ terms, progress, ...study }: StudyView): StudyView 
   return {
     ...study,
     policy: null,
-    terms: {
-      ...terms,
+    terms: changedTerms(terms, {
       isSimulated: false,
       mayAddHospitals: undefined,
       unattested: { serverKey },
       aggregation: { rule: 'mean', secure: true },
       minimumHospitals: terms.hospitals.length,
-    },
+    }),
     progress: {
       ...progress,
       proof: proof && { ...proof, kind: 'server-key', class: 'unattested', facts: { serverKey }, checks: [] },
@@ -49,8 +49,8 @@ export const unattestedScenarios: readonly Scenario[] = [
     place,
     state: () => {
       const study = unattested(invitedStudy());
-      const inRounds = { steps: undefined, linear: undefined, counts: undefined, aggregation: 'fedavg' } as const;
-      const terms = { ...study.terms, ...inRounds, unattested: undefined, flower: { app: '5a'.repeat(32) } };
+      const inRounds = { steps: null, counts: undefined, aggregation: 'fedavg' } as const;
+      const terms = changedTerms(study.terms, { ...inRounds, unattested: undefined, flower: { app: '5a'.repeat(32) } });
       return { ...emptyState(), studies: [{ ...study, terms }] };
     },
   },

@@ -38,7 +38,7 @@ async function openStudy(hasLinearStage: boolean, { epochs = 1, rates = {} } = {
       ...rates,
       split,
       sparse,
-      ...(hasLinearStage && { headFirst: true }),
+      ...(hasLinearStage && { headFirst: { words: true }, epochs }),
     },
   });
   const file = readSafetensorsFile(`${study}/${studyFiles.initialAdapter}`);

@@ -17,8 +17,11 @@ import { runLinksSchema } from './run-links.ts';
 import { readingFields } from '../../options/reading.ts';
 import { planFields } from '../../options/recorded.ts';
 import { acceleratorOptions, adapterOptions, federationOptions, simulationOptions } from '../../options/table.ts';
-import { taskNames, type Task } from '../tasks/index.ts';
+import { headStepsSchema, sparseSchema, splitSchema, taskSchema } from '../recipe.ts';
 
+export type { Task } from '../tasks/index.ts';
+export { scheduleOfSplit, splitSchema, taskSchema, trainingNumberSchema } from '../recipe.ts';
+export type { HeadSteps, Split, SplitLinear, TrainingNumber } from '../recipe.ts';
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
 import { tuningPolicySchema } from '../../options/tuning-policy.ts';
 import { warningCodeSchema } from './warning-code.ts';
@@ -26,9 +29,6 @@ import { warningCodeSchema } from './warning-code.ts';
 /** The training that a metric belongs to. `localOnly` is one hospital on its own rows, and `federated` is all hospitals together. */
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
 export type Setting = z.infer<typeof settingSchema>;
-
-export const taskSchema = z.enum(taskNames);
-export type { Task };
 
 export const adapterKindSchema = z.enum(adapterOptions.adapter.values);
 export type AdapterKind = z.infer<typeof adapterKindSchema>;
@@ -47,41 +47,6 @@ export type Method = z.infer<typeof methodSchema>;
 const togetherSchema = z.enum(federationOptions.together.values);
 export type Together = z.infer<typeof togetherSchema>;
 
-/** The names of the hyperparameters that a recipe may adapt to the data. */
-export const trainingNumberSchema = z.enum(['batch', 'epochs', 'learningRate', 'headLearningRate']);
-export type TrainingNumber = z.infer<typeof trainingNumberSchema>;
-
-/** The SPF settings: the fraction of attention heads and of first-FFN-layer rows that is trained, and how the heads are ranked. */
-export const sparseSchema = z.strictObject({
-  ratio: z.number().positive().max(1),
-  ranking: z.enum(adapterOptions.spfRanking.values),
-});
-const splitLinearSchema = linearTermsSchema.pick({ words: true, revision: true, tuningFactor: true }).extend({
-  usesAllRows: linearTermsSchema.shape.usesAllRows,
-  hasIntercepts: linearTermsSchema.shape.hasIntercepts,
-  /** The planned epochs of fine-tuning, divided by the number of rounds. */
-  epochs: z.number().positive().max(1e6),
-  /** The hyperparameters that the server adapts to the rows and to the result of the linear stage. */
-  fitted: z.array(trainingNumberSchema).max(4),
-});
-export type SplitLinear = z.infer<typeof splitLinearSchema>;
-export const splitSchema = z.strictObject({
-  cut: z.int().min(1).max(1000),
-  format: z.enum(federationOptions.states.values),
-  /** The standard deviation of the Gaussian noise added to the hidden states, relative to their own standard deviation. */
-  noise: z.number().min(0).max(100),
-  /** True if the server keeps the trained model and answers the hospitals' queries with it. Absent if the hospitals receive adapters. */
-  keepsModel: z.literal(true).optional(),
-  /** Present if the server fits a linear stage and publishes complete models. With `words`, hospitals send the words of each text. */
-  linear: splitLinearSchema.optional(),
-  /** The length of training without a linear stage. If it is absent too, every round takes the recipe's whole epochs. */
-  schedule: splitLinearSchema.pick({ epochs: true, fitted: true }).optional(),
-});
-export type Split = z.infer<typeof splitSchema>;
-
-/** Returns the length of a split model's training, if its server plans all rounds as one training. */
-export const scheduleOfSplit = (split: Split | undefined): Split['schedule'] => split?.linear ?? split?.schedule;
-
 /**
  * How frozen linear layers are shielded from the accelerator that computes them. With `book`, the enclave multiplies the one-time pads
  * itself. With `two-accelerators`, a second accelerator does so, and it must not collude with the first.
@@ -99,18 +64,6 @@ export type Arithmetic = z.infer<typeof arithmeticSchema>;
 /** The arithmetics whose rounding is fine enough for calibrating, testing and predicting. */
 export const preciseArithmeticSchema = arithmeticSchema.exclude(['int8']);
 export type PreciseArithmetic = z.infer<typeof preciseArithmeticSchema>;
-
-/** The first phase of synchronous training, which trains only the head's `tensors` for `steps` steps at the learning rate `rate`. */
-export const headStepsSchema = z.strictObject({
-  steps: z.int().min(1).max(1000),
-  rate: z.number().positive(),
-  /** The L2 coefficient. It multiplies half the sum of the head's squared weights, and is relative to a loss summed over all rows. */
-  penalty: z.number().nonnegative(),
-  tensors: z.array(z.string().max(400)).min(1).max(8),
-  /** True if all labels have the same weight, so that hospitals need not disclose their label counts. */
-  isUnweighed: z.literal(true).optional(),
-});
-export type HeadSteps = z.infer<typeof headStepsSchema>;
 
 /** Everything that determines a run's results, as approved before it starts. It is written to plan.json. */
 export const planSchema = z.object({

@@ -1,15 +1,20 @@
 // The rules that protect a hospital in secure aggregation: how many hospitals must contribute to a sum, which ones may, and how much DP-SGD
 // noise each adds. They follow from the terms that the hospital approved, and nothing that the server says can weaken them.
 
-import { minHospitalsInSum, isSecure } from '../../wire/aggregation-rule.ts';
+import { minHospitalsInSum, isSecure, type Aggregation } from '../../wire/aggregation-rule.ts';
 import { namedFor, type CountTopic } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
 import { isUnattested } from './unattested.ts';
 
 export type SumTerms = Pick<
   StudyTerms,
-  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'aggregation' | 'counts' | 'unattested' | 'flower'
-> & { readonly isSimulated?: boolean };
+  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'counts' | 'unattested' | 'flower'
+> & {
+  readonly recipe: { readonly federation: { readonly aggregation: Aggregation } };
+  readonly isSimulated?: boolean;
+};
+
+const hasSecureSums = ({ recipe }: SumTerms): boolean => isSecure(recipe.federation.aggregation);
 
 /** The kind of sum. `training` covers the sums of synchronous steps, of rounds and of the linear stage. */
 type SumKind = 'training' | CountTopic;
@@ -19,7 +24,7 @@ export function minContributors(terms: SumTerms, sum: SumKind): number {
   // Counts have no noise, so an unattested server could subtract a total without one hospital from another total with it.
   if (sum !== 'training')
     return Math.min(isUnattested(terms) ? Infinity : minHospitalsInSum, namedFor(terms, sum).length);
-  return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? minHospitalsInSum : 1);
+  return Math.max(terms.minimumHospitals, hasSecureSums(terms) ? minHospitalsInSum : 1);
 }
 
 export type SumRule = {
@@ -44,7 +49,7 @@ export const needsAllHospitals = (terms: SumTerms, sum: SumKind = 'training'): b
   needsAllMembers(sumRule(terms, sum));
 
 export const isUnattestedAndNeedsAll = (terms: SumTerms, sum?: SumKind): boolean =>
-  isUnattested(terms) && isSecure(terms.aggregation) && needsAllHospitals(terms, sum);
+  isUnattested(terms) && hasSecureSums(terms) && needsAllHospitals(terms, sum);
 
 /**
  * Returns what an unattested study cannot do without one of its hospitals, or null if the office may continue without it. An attested study

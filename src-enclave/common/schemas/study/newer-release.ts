@@ -7,7 +7,8 @@ function isAddition(issue: z.core.$ZodIssue): boolean {
   if (issue.code === 'unrecognized_keys') return true;
   if (issue.code === 'invalid_union') {
     if (issue.discriminator === undefined) return issue.errors.some((issues) => issues.every(isAddition));
-    return z.object({ [issue.discriminator]: z.string() }).safeParse(issue.input).success;
+    return z.object({ [issue.discriminator]: z.union([z.string(), z.int().positive()]) }).safeParse(issue.input)
+      .success;
   }
   if (issue.code !== 'invalid_value') return false;
   const { input, values } = issue;

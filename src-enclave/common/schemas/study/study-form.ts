@@ -1,6 +1,7 @@
 // The app's form for a new study: its schema, the validation of each field, and its translation into the flags of `cloister study`.
 
 import { z } from 'zod';
+import { termFieldsSchema } from './stored-terms.ts';
 import { refusalsOf } from '../../options/combinations/refusals.ts';
 import type { Choices, Setting } from '../../options/combinations/settings.ts';
 import { modelNameSchema } from '../../ipc/app-records.ts';
@@ -65,7 +66,7 @@ export const studyFormSchema = z.strictObject({
       spf: z.number().min(adapterOptions.spf.min).max(1).nullable(),
     }),
   ]),
-  channel: termsSchema.shape.channel,
+  channel: termFieldsSchema.shape.channel,
   /** The token limit for texts. Null reads them in full. */
   maxTokens: z.int().min(8).nullable(),
   /** The hospital names as typed, one on each line. */
@@ -86,7 +87,7 @@ export const studyFormSchema = z.strictObject({
   together: z.enum(['steps', 'rounds']),
   secureAggregation: z.boolean(),
   modelFor: z.enum(modelOwners).optional(),
-  queryLimit: termsSchema.shape.queriesPerDay,
+  queryLimit: termFieldsSchema.shape.queriesPerDay,
   epsilon: epsilonSchema.nullable(),
   /** True while ε is the default of an unattested server, which the user has neither changed nor confirmed. */
   isEpsilonDefault: z.boolean().optional(),

@@ -4,7 +4,7 @@
 import type { commandOptions } from '../../options/commands.ts';
 import { defaultHyperparameters, defaultTargets, defaultVirtualTokens } from '../../options/default-hyperparameters.ts';
 import type { ChosenIn } from '../../options/option-schemas.ts';
-import { isReadWhole, linearForm, type Reading } from '../../options/reading.ts';
+import { isReadWhole, linearForm } from '../../options/reading.ts';
 import { adapterOptions, federationOptions, trainingOptions } from '../../options/table.ts';
 import { redactsByDefault } from './model-inputs.ts';
 import { joinNames } from './name-lists.ts';
@@ -17,12 +17,12 @@ import {
   type Aggregation,
   type AggregationRule,
 } from '../../wire/aggregation-rule.ts';
-import { deltaFor, type WantedPrivacy } from '../dp/dp-plan.ts';
-import { scheduleOfSplit, type Split } from '../results/run-events.ts';
+import { deltaFor } from '../dp/dp-plan.ts';
+import { scheduleOfSplit, type Recipe } from '../recipe.ts';
 import type { Form } from '../tasks/fields/form.ts';
 import { specOf, supports, isGenerative } from '../tasks/index.ts';
 import { decodeTerms, type DecodedTerms } from './decode-terms.ts';
-import type { StudyRecipe, StudyTerms } from './stored-terms.ts';
+import type { StudyTerms } from './stored-terms.ts';
 import { isUnattested } from './unattested.ts';
 import { ifChosenOptions } from '../../options/recorded.ts';
 
@@ -69,20 +69,13 @@ export function defaultMinimum(
   return Math.min(study.isSecure ? minHospitalsInSum : 2, hospitals);
 }
 
-type RecipeSettings = Reading &
-  Pick<StudyRecipe, 'task'> &
-  Partial<Omit<StudyRecipe, 'labels' | 'split' | 'privacy' | 'headFirst'>> & {
-    readonly split?: Split | undefined;
-    readonly privacy?: WantedPrivacy | undefined;
-  };
-
 /** The options whose values are adapted to the data or to the training mode, so that a run and a study store them differently. */
 type Adapted = 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'frozenLayers';
 type OfRecipe = Exclude<keyof (typeof adapterOptions & typeof trainingOptions), LeftOut | Adapted | 'model'>;
 
 /** Returns the options that runs and studies store alike. */
 export function optionsOfRecipe(
-  recipe: RecipeSettings,
+  recipe: Pick<Recipe, 'task' | 'maxTokens' | 'adapter'> & Partial<Recipe>,
 ): OptionValues<OfRecipe | 'task' | 'cut' | 'states' | 'noise' | 'epsilon'> {
   const { task, rank = adapterOptions.rank.default, sparse, split } = recipe;
   const isLinear = linearForm(recipe) !== undefined;
@@ -103,7 +96,7 @@ export function optionsOfRecipe(
             defaultTargets(task, sparse !== undefined, undefined, split !== undefined).toString(),
           ),
     rslora: recipe.rslora || undefined,
-    virtualTokens: unlessDefault(recipe.virtualTokens, defaultVirtualTokens(task, recipe.adapter ?? 'lora')),
+    virtualTokens: unlessDefault(recipe.virtualTokens, defaultVirtualTokens(task, recipe.adapter)),
     projection: recipe.projection || undefined,
     spf: sparse?.ratio,
     spfRanking: unlessDefault(sparse?.ranking, adapterOptions.spfRanking.default),
@@ -144,7 +137,7 @@ function lengthOptions(terms: DecodedTerms): OptionValues<'rounds' | 'epochs'> {
       : recipe.epochs > 1 || !isOneByDefault;
   return {
     rounds: unlessDefault(rounds, federationOptions.rounds.default),
-    epochs: isStated ? recipe.epochs : undefined,
+    epochs: isStated ? Math.ceil(recipe.epochs) : undefined,
   };
 }
 
@@ -170,7 +163,7 @@ function adaptedOptions(terms: DecodedTerms): OptionValues<Adapted | 'rounds'> {
     batch: recipe.hasSmallerBatches || fitted.includes('batch') ? undefined : recipe.batch,
     learningRate: hasRates && recipe.adapter !== 'head' ? recipe.learningRate : undefined,
     headLearningRate: hasRates ? recipe.headLearningRate : undefined,
-    frozenLayers: unlessDefault(terms.frozenLayers, 0),
+    frozenLayers: unlessDefault(recipe.frozenLayers, 0),
   };
 }
 

@@ -3,22 +3,18 @@
 
 import { z } from 'zod';
 import { participationSchema } from '../results/stage-record.ts';
-import { aggregationProblem, isSecure } from '../../wire/aggregation-rule.ts';
 import { membershipSchema } from '../../wire/masked-steps.ts';
 import { base64Of } from '../../wire/secure-sum.ts';
-import { hasFields, supports } from '../tasks/index.ts';
 import { ownLatenessSchema } from './lateness.ts';
 import { shortageSchema } from './shortage.ts';
 import { standingSchema } from './standing.ts';
-import { countsProblem, everyoneIn, nameInStudySchema } from './count-terms.ts';
-import { namesProblem } from './real-names.ts';
-import { noPolicy, unattestedProblem } from './unattested.ts';
-import { decodeTerms } from './decode-terms.ts';
-import { termFieldsSchema } from './stored-terms.ts';
+import { nameInStudySchema } from './count-terms.ts';
+import { noPolicy } from './unattested.ts';
+import { termsSchema } from './valid-terms.ts';
 
-export { nameInStudySchema };
+export { nameInStudySchema, termsSchema };
 export { decodeTerms, summedStageOf, type DecodedTerms, type TermsIn } from './decode-terms.ts';
-export { expectedSizeSchema, type StudyRecipe, type StudyTerms } from './stored-terms.ts';
+export { expectedSizeSchema, signedForm, type StudyRecipe, type StudyTerms } from './stored-terms.ts';
 
 export const studyFiles = {
   terms: 'study.json',
@@ -38,102 +34,6 @@ export const clockToleranceMs = 60_000;
  * must read before it replies.
  */
 export const maxHeadRows = 256;
-
-export const termsSchema = termFieldsSchema
-  .refine((terms) => new Set(terms.hospitals).size === terms.hospitals.length, 'hospital names must be unique')
-  .refine(
-    (terms) => terms.minimumHospitals <= terms.hospitals.length,
-    'minimumHospitals exceeds the number of hospitals',
-  )
-  .refine(
-    ({ isSimulated, hospitals, minimumHospitals }) => isSimulated || hospitals.length === 1 || minimumHospitals > 1,
-    'minimumHospitals must be at least 2, or a single hospital’s update would reach the others unaggregated',
-  )
-  .refine(
-    ({ flower, steps, recipe, channel, aggregation }) =>
-      flower === undefined ||
-      (recipe.split === undefined &&
-        channel === 'keystream' &&
-        (steps === undefined ? aggregation === 'fedavg' : isSecure(aggregation))),
-    'a study on Flower must use synchronous training with secure aggregation, or rounds that the Flower server app aggregates',
-  )
-  .refine(
-    ({ steps, recipe, aggregation }) =>
-      steps === undefined || recipe.privacy === undefined || (recipe.dpSgd !== undefined && isSecure(aggregation)),
-    'synchronous training with differential privacy needs secure aggregation and a DP-SGD schedule shared by all hospitals',
-  )
-  .refine(
-    ({ attestsHospitals, isSimulated, flower, recipe }) =>
-      !attestsHospitals || !(isSimulated || flower || recipe.split),
-    'hospital attestation is not available in simulated studies, in split training or on Flower',
-  )
-  .refine(
-    ({ steps, recipe, rounds }) =>
-      !steps?.linear ||
-      ((steps.head ?? recipe.form) !== undefined && !recipe.privacy && (rounds === 1 || !steps.linear.isFinal)),
-    'a linear stage needs training steps for the head, no differential privacy, and a single round if no fine-tuning follows',
-  )
-  .refine(
-    ({ linear, steps, flower, recipe: { split, privacy, form } }) =>
-      !linear || (linear.headTensors !== undefined && !(linear.isFinal ?? steps ?? flower ?? split ?? privacy ?? form)),
-    'a linear stage before rounds needs a whole classifier on Cloister’s own server, and no differential privacy',
-  )
-  .refine(
-    ({ recipe: { task, form, extractor, labels, split }, steps, counts, flower }) =>
-      form === undefined
-        ? !hasFields(task) && !extractor
-        : hasFields(task) &&
-          form.fields.map(({ name }) => name).join('\n') === labels.join('\n') &&
-          (counts?.given !== undefined ||
-            (!flower &&
-              (extractor ? !steps?.linear && !split : steps?.linear?.isFinal === true && steps.linear.words))),
-    'structured extraction needs a form whose fields are the labels, and either a linear stage without training steps or a whole generative model',
-  )
-  .refine(
-    ({ recipe, linear, steps, flower }) =>
-      !recipe.keepsBestRound || (!(recipe.privacy ?? linear ?? steps?.linear) && (steps !== undefined || !flower)),
-    'keepsBestRound cannot be combined with differential privacy, a linear stage or rounds on Flower',
-  )
-  .refine(
-    ({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0,
-    'the number of DP-SGD steps must be divisible by the number of rounds',
-  )
-  .refine(
-    ({ recipe: { split, privacy, dpSgd, headFirst } }) => !split || !privacy || (dpSgd !== undefined && !headFirst),
-    'split training with differential privacy needs dpSgd and cannot use headFirst',
-  )
-  .refine(
-    ({ recipe: { split, headFirst } }) => !split?.linear || (headFirst && !(split.linear.words && split.noise > 0)),
-    'the linear stage of split training needs headFirst, and cannot use words if the hidden states have noise',
-  )
-  .refine(
-    ({ modelForOffice, queriesPerDay, flower, recipe }) =>
-      recipe.split?.keepsModel ? !modelForOffice : queriesPerDay === undefined && !(modelForOffice && flower),
-    'a query limit needs a server that keeps the model, and a model for the office needs a Cloister server that sends it',
-  )
-  .superRefine((terms, context) => {
-    const message = namesProblem(terms, everyoneIn(terms));
-    if (message !== null) context.addIssue({ code: 'custom', path: ['names'], message });
-  })
-  .superRefine((terms, context) => {
-    const message = countsProblem(decodeTerms(terms));
-    if (message !== null) context.addIssue({ code: 'custom', path: ['counts'], message });
-  })
-  .superRefine((terms, context) => {
-    const message = unattestedProblem(terms);
-    if (message !== null) context.addIssue({ code: 'custom', path: ['unattested'], message });
-  })
-  .superRefine(({ aggregation, minimumHospitals, recipe, steps }, context) => {
-    const message = aggregationProblem(aggregation, {
-      contributions: minimumHospitals,
-      adapter: recipe.adapter,
-      hasDora: recipe.dora === true,
-      hasLabels: supports(recipe.task, 'label-counts'),
-      isInSteps: steps !== undefined,
-      isSplit: recipe.split !== undefined,
-    });
-    if (message !== null) context.addIssue({ code: 'custom', path: ['aggregation'], message });
-  });
 
 const invitationBodySchema = z.strictObject({
   schema: z.literal(1),

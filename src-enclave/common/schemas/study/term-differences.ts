@@ -5,8 +5,14 @@ import { renderMessage, type catalogues } from '../../i18n/sentence.ts';
 import type { StudyTerms } from './stored-terms.ts';
 import { termRows, type TermRow } from './term-rows.ts';
 
-/** These fields are new in every study, or are computed from the others with a rounding that depends on the computer. */
-const ownFields = new Set(['id', 'title', 'unattested.serverKey', 'initialAdapter', 'recipe.dpSgd.sharedDirection']);
+const ownFields = new Set([
+  // These are new in every study, or say how it was stored.
+  ...['id', 'title', 'unattested.serverKey', 'release', 'signedAs', 'isRetired'],
+  // These are computed from the others with a rounding that depends on the computer.
+  ...['initialAdapter', 'recipe.dpSgd.sharedDirection'],
+  // These only record how other fields were chosen.
+  ...['recipe.headFirst', 'recipe.rateFactor'],
+]);
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
@@ -18,12 +24,12 @@ export function changedFields(earlier: unknown, now: unknown, path: readonly str
   const name = path.join('.');
   if (ownFields.has(name)) return [];
   if (!isRecord(earlier) || !isRecord(now)) return earlier === now ? [] : [name];
-  // The fitted hyperparameters are a set, in which a name can appear twice.
-  if (name === 'steps.fitted') return asSet(earlier) === asSet(now) ? [] : [name];
+  // The fitted hyperparameters are a set.
+  if (name === 'recipe.federation.steps.fitted') return asSet(earlier) === asSet(now) ? [] : [name];
   const changed = Object.keys({ ...earlier, ...now }).flatMap((key) =>
     changedFields(earlier[key], now[key], [...path, key]),
   );
-  const isList = Array.isArray(now) || name === 'steps.rates';
+  const isList = Array.isArray(now) || name === 'stepping.rates';
   return isList && changed.length > 0 ? [name] : changed;
 }
 

@@ -278,7 +278,7 @@ function training(terms: DecodedTerms): Rows {
         batch: null,
         patientLevel: null,
         question: null,
-        frozenLayers: terms.frozenLayers || undefined,
+        frozenLayers: recipe.frozenLayers || undefined,
       }),
     ],
   ];

@@ -168,7 +168,7 @@ function expectedOf({ expectedRows: rows, expectedTokens: tokens }: Chosen): Pic
 function withTargetSensitivity(recipe: Recipe, { targetSensitivity, validate }: Chosen): Recipe {
   if (targetSensitivity === null) return recipe;
   if (!hasTwoClasses(recipe)) throw failureFor('option-invalid', 'sensitivityNeedsTwoLabels');
-  if (!recipe.federation?.linear || validate !== null)
+  if (!(recipe.split ?? recipe.federation)?.linear || validate !== null)
     throw failureFor('option-invalid', 'sensitivityNeedsLinearStage');
   return { ...recipe, targetSensitivity };
 }

@@ -87,7 +87,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       throw failureFor('adapter-mismatch', 'otherBaseModel', { name: plan.model.name });
     const { task, labels, tagger } = plan.data;
     const { split, frozenLayers } = decodePlan(plan);
-    const base = { ...sparseOf(options), split, keptLayers: frozenLayers };
+    const base = { ...sparseOf(options), split, frozenLayers };
     const shared = state.shared && unpackModel(state.shared.adapter, wordColumns(plan.data));
     const { definition, parameters: adapter } =
       shared === null

@@ -29,7 +29,7 @@ export function defineRecipeModel(
 ): ModelDefinition {
   const { task, labels, sparse, split, frozenLayers } = recipe;
   expectCut(split?.cut ?? frozenLayers, checkpoint.config.layers);
-  const base = { task, classes: labels.length, sparse, split, keptLayers: frozenLayers, published };
+  const base = { task, classes: labels.length, sparse, split, frozenLayers, published };
   return defineModel(checkpoint, recipe, base);
 }
 

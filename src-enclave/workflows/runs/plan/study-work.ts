@@ -39,7 +39,7 @@ function testing({ recipe: { task, extractor } }: StudyTerms, rows: number): num
 }
 
 export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number): StudyWork {
-  const { mode, recipe, rounds, split, linear, fitted, frozenLayers, privacy, keepsModel } = decodeTerms(terms);
+  const { mode, recipe, rounds, split, linear, fitted, privacy, keepsModel } = decodeTerms(terms);
   const { rows } = size;
   const { isPooled, isTruncated, windows, sequence } = readingOf(terms, size.tokens);
   const heldOut = heldOutShare * rows;
@@ -63,7 +63,7 @@ export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number)
   // A head is trained on cached vectors, so each text is read once.
   if (recipe.adapter === 'head' && (privacy || course.epochs === 0))
     return { ...idle, read: rows + (rounds + 1) * heldOut };
-  const frozenShare = frozenLayers / layers;
+  const frozenShare = recipe.frozenLayers / layers;
   const stepWindows = tuning.readsKeyPassages ? Math.min(windows, keyWindows) : windows;
   // The local-only model of a pooled comparison is assumed to take as many epochs as the study.
   const trainings = terms.counts?.alone ? 2 : 1;

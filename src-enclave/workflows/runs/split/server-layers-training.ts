@@ -13,12 +13,13 @@ import { textsSha256 } from '../../../ml/training/batching/encode.ts';
 import { BackModel } from '../../../ml/training/activations/split-answers.ts';
 import { unpackModel } from '../../../ml/training/linear/published-model.ts';
 import type { TrainingPosition } from '../../../ml/training/training-position.ts';
-import { recipeOfTerms } from '../../../ml/recipe/stored.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
 import { SplitTrainer } from '../../../federation/local/split-trainer.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { DeltaFiles, referencesIn } from '../../../federation/shared/sparse-deltas.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
+import type { Executor } from '../../../ml/engine/executor.ts';
+import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { memoryShortage, splitHolding } from '../plan/memory-need.ts';
 import { formatBytes } from '../../../reports/format.ts';
@@ -33,12 +34,22 @@ import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import type { ThreadChoice } from '../../../common/options/threads.ts';
 import { hasCheckpoint, hasTrainingEnded, ServerCheckpoint, serverDiskBytes } from './server-checkpoint.ts';
 
+/** What a simulation's run lends to a server in its own process. */
+export type BorrowedEngine = {
+  readonly definition: ModelDefinition;
+  readonly executor: Executor;
+  readonly onHeartbeat: (() => void) | undefined;
+  /** Returns the run's key for the DP-SGD noise, which replaces the one that a server derives from the hospitals' keys. */
+  readonly noiseKey: () => Promise<Uint8Array>;
+};
+
 type BackSurroundings = ThreadChoice & {
   readonly storeRoot: string;
   readonly folder: string;
   readonly log?: ServerLog;
   /** True in a simulation, which reads the checkpoint after the last round, and deletes it itself. */
   readonly keepsCheckpoint?: boolean;
+  readonly borrowed?: BorrowedEngine;
 };
 
 /** The engine reads only the weights that its programs use, which are those after the cut. */
@@ -72,22 +83,34 @@ async function openUpperLayers(
   return { definition, executor: cpuRunExecutor(arithmetics, weightSource(checkpoint.weights), { threads }) };
 }
 
+async function openOwnEngine(terms: StudyTerms, computer: Omit<BackSurroundings, 'folder'>) {
+  const checkpoint = forQuestion(await openNamedModel(computer.storeRoot, terms.model.name), terms.recipe);
+  const { definition, executor } = await openUpperLayers(checkpoint, terms, computer).catch((error: unknown) => {
+    checkpoint.close();
+    throw error;
+  });
+  const close = async (): Promise<void> => {
+    await executor.dispose();
+    checkpoint.close();
+  };
+  return { definition, executor, close };
+}
+
 /**
  * @throws Failure model-missing or model-corrupt if the server does not have the model that the terms name; option-invalid if it has too
  * little memory; disk-full.
  */
 export async function openServerLayers(
   terms: StudyTerms,
-  { folder, keepsCheckpoint, ...computer }: BackSurroundings,
+  { folder, keepsCheckpoint, borrowed, ...computer }: BackSurroundings,
 ): Promise<OpenServerLayers> {
-  const { recipe, rounds, model, deltaBytes = 0 } = terms;
+  const { recipe, deltaBytes = 0 } = terms;
+  const { rounds } = recipe.federation;
   if (!hasCheckpoint(folder) && !hasTrainingEnded(folder))
     await expectRoom(folder, serverDiskBytes(deltaBytes, rounds), 'Training with SPF');
-  const checkpoint = forQuestion(await openNamedModel(computer.storeRoot, model.name), recipe);
-  const { definition, executor } = await openUpperLayers(checkpoint, terms, computer).catch((error: unknown) => {
-    checkpoint.close();
-    throw error;
-  });
+  const { definition, executor, close } = borrowed
+    ? { ...borrowed, close: async (): Promise<void> => await open?.trainer.dispose() }
+    : await openOwnEngine(terms, computer);
   const { layout } = definition;
   const deltas = new DeltaFiles(folder);
   const saved = await ServerCheckpoint.open(folder);
@@ -113,11 +136,11 @@ export async function openServerLayers(
     // The deltas that the first adapter refers to are zero, and take no memory unless they are written.
     const [initial, references] = [sharedFloats(layout.length), referencesIn(first)];
     joinParameters({ ...layout, entries: layout.entries.filter(({ name }) => !references.has(name)) }, first, initial);
-    const training = { definition, executor, recipe: recipeOfTerms(terms), rounds, initial, examples };
+    const training = { definition, executor, recipe, rounds, initial, examples };
     const trainer = new SplitTrainer({
       ...training,
       lendsDeltas: terms.deltaBytes !== undefined,
-      privacy: noise ? { ...noise, key: examples.secret } : null,
+      privacy: noise ? { ...noise, key: (await borrowed?.noiseKey()) ?? examples.secret } : null,
     });
     return { examples, trainer, inputs: await textsSha256(examples.texts) };
   };
@@ -128,6 +151,7 @@ export async function openServerLayers(
     train: async function* (examples, round, { published, initial }, signal) {
       if (open?.examples !== examples) open = await trainerFor(examples, initial);
       const { trainer, inputs } = open;
+      const progress = { signal, onHeartbeat: borrowed?.onHeartbeat };
       const found = await takePosition();
       let written: TrainingPosition | null = null;
       const result = yield* trainer.round(
@@ -147,13 +171,13 @@ export async function openServerLayers(
           },
         },
         (step) => [{ ...step, ...untold }],
-        { signal },
+        progress,
       );
       afterRound = written;
       if (hasFallenBack(executor) && !isFallbackLogged) computer.log?.('engine-fallback', { round });
       isFallbackLogged = hasFallenBack(executor);
       const adapter = terms.deltaBytes === undefined ? result.adapter : await deltas.detach(result.adapter);
-      return { ...result, adapter, evaluation: await trainer.evaluate(result.adapter, { signal }) };
+      return { ...result, adapter, evaluation: await trainer.evaluate(result.adapter, progress) };
     },
     model: (published) => {
       const { adapter, words, decision } = unpackModel(deltas.attach(published), recipe.labels.length);
@@ -171,9 +195,6 @@ export async function openServerLayers(
       afterRound = null;
       if (!keepsCheckpoint) await saved.end();
     },
-    close: async () => {
-      await executor.dispose();
-      checkpoint.close();
-    },
+    close,
   };
 }

@@ -42,7 +42,11 @@ export const isCancelled = ({ standing, counts }: StudyProgress): boolean =>
   standing?.earlyEnd?.cause === 'cancelled' || isCalledOff(counts);
 
 function endingOf(terms: StudyTerms, progress: StudyProgress): Ending | null {
-  const [early, round, planned] = [progress.standing?.earlyEnd, lastPublished(progress), terms.rounds];
+  const [early, round, planned] = [
+    progress.standing?.earlyEnd,
+    lastPublished(progress),
+    terms.recipe.federation.rounds,
+  ];
   if (isCancelled(progress)) return { cause: 'cancelled', left: early?.left ?? [], round: 0, planned };
   if (early !== undefined) {
     // The server announces the end before it sends the result, which a hospital that was away has not seen yet.
@@ -199,7 +203,11 @@ export function hospitalAccount(source: HospitalSource, nowMs: number): Hospital
     names: terms.names,
     state: stateOf(cause, ending),
     cause,
-    rounds: { current: ending?.round ?? progress.round, done: roundsDoneOf(published, ending), planned: terms.rounds },
+    rounds: {
+      current: ending?.round ?? progress.round,
+      done: roundsDoneOf(published, ending),
+      planned: terms.recipe.federation.rounds,
+    },
     ending,
     model: rowsInModel(terms, progress, ending),
     deadline: deadlineOf(source, cause),

@@ -43,7 +43,7 @@ function trainersIn({ hospitals }: OfficeView): Trainers {
 function inferredCause(terms: StudyTerms, view: OfficeView): Ending['cause'] {
   if (isCalledOff(view.counts)) return 'cancelled';
   if (view.sentence.startsWith('Training ended early, because fewer than')) return 'departure';
-  if (view.rounds >= terms.rounds) return 'completed';
+  if (view.rounds >= terms.recipe.federation.rounds) return 'completed';
   if (lastingShortage(terms, trainersIn(view)) === null) return 'office';
   // The sentence says nothing about the end while counts are pending, and never did in a split study.
   return pendingCount(view.counts) !== undefined || decodeTerms(terms).mode === 'split' ? 'departure' : 'office';
@@ -52,7 +52,7 @@ function inferredCause(terms: StudyTerms, view: OfficeView): Ending['cause'] {
 function endingOf(terms: StudyTerms, view: OfficeView): Ending | null {
   if (view.state !== 'finished') return null;
   const early = view.earlyEnd ?? { cause: inferredCause(terms, view), left: [...trainersIn(view).left] };
-  return { ...early, round: view.completed.at(-1)?.round ?? 0, planned: terms.rounds };
+  return { ...early, round: view.completed.at(-1)?.round ?? 0, planned: terms.recipe.federation.rounds };
 }
 
 function linkCause({ link }: OfficeSource): OfficeCause | null {
@@ -160,7 +160,7 @@ export function officeAccount(source: OfficeSource): OfficeAccount {
   const ending = known && endingOf(known.terms, known.view);
   const cause = linkCause(source) ?? (known ? studyCause(known.terms, known.view, ending) : { kind: 'connecting' });
   const state = stateOf(cause, view, ending);
-  const [published, planned] = [view?.completed.at(-1)?.round ?? 0, terms?.rounds ?? 0];
+  const [published, planned] = [view?.completed.at(-1)?.round ?? 0, terms?.recipe.federation.rounds ?? 0];
   const deadlineMs = view?.deadline ? Date.parse(view.deadline) : null;
   const isConnected = link === undefined || link.state === 'connected';
   return {
