@@ -58,17 +58,7 @@ export default defineConfig({
       files: ['src-*/**'],
       rules: { 'cloister/no-task-literal': 'error', 'cloister/no-bare-rename': 'error', 'cloister/layers': 'error' },
     },
-    // The stored fields that `decodePlan` replaces are marked as deprecated. Only the code that writes, validates or
-    // decodes them reads them.
     { files: ['src-*/**'], rules: { 'typescript/no-deprecated': ['error', { allow: deprecatedByOthers }] } },
-    {
-      files: [
-        'src-enclave/common/schemas/results/decode-plan.ts',
-        'src-enclave/common/schemas/results/run-events.ts',
-        'src-enclave/ml/recipe/stored.ts',
-      ],
-      rules: { 'typescript/no-deprecated': 'off' },
-    },
     { files: ['src-*/**'], rules: { 'cloister/no-literal-failure': 'error' } },
     { files: withoutScreen, rules: { 'cloister/no-literal-failure': 'off' } },
     // The study office's process runs these files too.

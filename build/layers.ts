@@ -75,6 +75,11 @@ export const openersOf: Readonly<Record<string, readonly string[]>> = {
   'office-view.ts': ['common/schemas/results/result-model.ts'],
   'passphrase.ts': ['programs/cli/open-hospital.ts'],
   'patient-hashes.ts': ['data/registry/find-people.ts', 'data/registry/key-spellings.ts'],
+  'plan.ts': [
+    'workflows/runs/folder/run-folder.ts',
+    'workflows/runs/provenance/read-lineage.ts',
+    'migrations/run-events.ts',
+  ],
   'predictions.ts': ['data/registry/table/row-reasons.ts', 'workflows/runs/table/detail-columns.ts'],
   'recipe.ts': [
     'common/schemas/study/term-rows.ts',

@@ -1,14 +1,25 @@
 // Turns the events that any release wrote to a run's metrics.jsonl into today's form.
 
+import { z } from 'zod';
 import { policyOf } from '../common/options/tuning-policy.ts';
 import { withConfusion } from '../common/schemas/results/case-figures.ts';
-import type { Confusion, Metrics, RunEvent, RunPlan } from '../common/schemas/results/run-events.ts';
+import type { Confusion, Metrics, RunEvent } from '../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../common/schemas/results/run-plan.ts';
 import { supports } from '../common/schemas/tasks/index.ts';
 import { macroF1OfOccurring } from '../ml/training/evaluation/confusion.ts';
+import { migratePlan } from './plan.ts';
+
+const startedSchema = z.looseObject({ kind: z.literal('started'), plan: z.unknown() });
+
+/** Gives a stored event the form that today's schema parses. @throws ZodError if it has an invalid plan. */
+export function withCurrentPlan(stored: unknown): unknown {
+  const started = startedSchema.safeParse(stored).data;
+  return started ? { ...started, plan: migratePlan(started.plan) } : stored;
+}
 
 /** Up to release 0.4.0, the `passes` of a step of an entity or generative model counted words or tokens instead of rows. */
-const passesCountRows = ({ data, training }: RunPlan): boolean =>
-  supports(data.task, 'head-first') || policyOf(training).treatsModesAlike === true;
+const passesCountRows = ({ recipe }: RunPlan): boolean =>
+  supports(recipe.task, 'head-first') || policyOf(recipe).treatsModesAlike === true;
 
 /** The first release stored a macro-F1 that counted 0 for a label without any row. */
 function migrateMetrics(metrics: Metrics, confusion: Confusion | null): Metrics {

@@ -2,8 +2,9 @@
 // an adaptive length and the turns of small hospitals all change it.
 
 import { sumBy, sumOf } from '../common/base/sums.ts';
-import { decodePlan } from '../common/schemas/results/decode-plan.ts';
-import type { RunEvent, RunPlan } from '../common/schemas/results/run-events.ts';
+import type { RunEvent } from '../common/schemas/results/run-events.ts';
+import { modeOf, type RunPlan } from '../common/schemas/results/run-plan.ts';
+import { linearStageOf } from '../common/schemas/recipe.ts';
 
 type Step = Extract<RunEvent, { kind: 'step' }>;
 
@@ -35,12 +36,12 @@ export class EpochsRead {
 
   /** Returns nothing if the events do not tell, and under DP-SGD, which samples its rows. */
   ofFinished(plan: RunPlan, roundsDone: number): EpochsRun {
-    const { data, training, privacy } = plan;
-    const { mode, linear } = decodePlan(plan);
+    const { data, recipe, privacy } = plan;
+    const [mode, linear] = [modeOf(plan), linearStageOf(recipe)];
     if (privacy || (this.#last === null && !linear)) return {};
-    if (mode === 'rounds') return { epochsRun: roundsDone * training.epochs };
+    if (mode === 'rounds') return { epochsRun: roundsDone * recipe.epochs };
     const steps = (this.#last?.step ?? 0) + sumOf([...this.#discarded.values()]);
-    const bySteps = { epochsRun: rounded(steps / Math.ceil(data.train / training.batchSize)) };
+    const bySteps = { epochsRun: rounded(steps / Math.ceil(data.train / recipe.batch)) };
     return mode === 'steps' ? (this.#ofHospitals(plan) ?? (linear ? bySteps : {})) : bySteps;
   }
 

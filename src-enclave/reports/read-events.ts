@@ -5,7 +5,7 @@ import { createReadStream } from 'node:fs';
 import { asFailure, hasCode, type Failure } from '../common/base/failure.ts';
 import { failureFor } from '../common/i18n/failure-messages.ts';
 import { runEventSchema, type RunEvent } from '../common/schemas/results/run-events.ts';
-import { eventMigration } from '../migrations/run-events.ts';
+import { eventMigration, withCurrentPlan } from '../migrations/run-events.ts';
 
 /** A confusion matrix of 2,000 classes takes 8 MB, and other events take far less. */
 const maxLineLength = 2 ** 27;
@@ -15,7 +15,7 @@ const maxValidationClasses = 100;
 /** Returns the event in a line, or null if the line is not a valid event. */
 function parseLine(line: string): RunEvent | null {
   try {
-    const parsed = runEventSchema.safeParse(JSON.parse(line));
+    const parsed = runEventSchema.safeParse(withCurrentPlan(JSON.parse(line)));
     return parsed.success ? parsed.data : null;
   } catch {
     return null;

@@ -5,7 +5,7 @@ import { report as en } from '../common/i18n/en/report.ts';
 import { formatIn } from '../common/i18n/number-format.ts';
 import type { ResultLanguage } from '../common/i18n/result-numbers.ts';
 import { messagesIn } from '../common/i18n/sentence.ts';
-import type { Split } from '../common/schemas/results/run-events.ts';
+import type { Split } from '../common/schemas/recipe.ts';
 
 export const reportMessages = { en: messagesIn<typeof en>(en, 'en'), de: messagesIn<typeof en>(de, 'de') };
 export type ReportMessages = typeof reportMessages.en;

@@ -2,7 +2,8 @@
 // each position wins. Step events make up most of a run and are not kept.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Protection, RunEvent, RunPlan, RunResult } from '../common/schemas/results/run-events.ts';
+import type { Protection, RunEvent, RunResult } from '../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../common/schemas/results/run-plan.ts';
 import { resultOfRun, type ResultModel } from '../common/schemas/results/result-model.ts';
 import type { Participation } from '../common/schemas/results/stage-record.ts';
 import { participationOfSimulation, participationOfSite } from './run-participation.ts';

@@ -212,7 +212,7 @@ export { issuedKeysCaution, membersSentences } from '../../src-enclave/common/sc
 export * from '../../src-enclave/common/schemas/study/training-hours.ts';
 export { stepBytesOf, padUseOf, padWantedCode, type PadUse } from '../../src-enclave/common/schemas/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/common/schemas/study/like-topics.ts';
-export { linearForm } from '../../src-enclave/common/options/reading.ts';
+export { linearForm, readingOf, askedLayers, maxQuestionLength } from '../../src-enclave/common/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/common/schemas/study/hospital-events.ts';
 export { adapterSentence, optionClauses, trainsEmbeddings } from '../../src-enclave/common/options/recorded.ts';
 export { formRanges } from '../../src-enclave/common/options/table.ts';
@@ -252,8 +252,20 @@ export { countsAlone } from '../../src-enclave/common/schemas/study/count-terms.
 export { latenessPhrase, ownLatenessSentence } from '../../src-enclave/common/schemas/study/lateness.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/common/schemas/study/shortage.ts';
 export { countsOutsideOwnEpsilon, hospitalWarnings } from '../../src-enclave/common/schemas/study/sum-cautions.ts';
-export { askedLayers, maxQuestionLength } from '../../src-enclave/common/options/reading.ts';
 export type { AdditionSummary } from '../../src-enclave/common/schemas/datasets/additions.ts';
 export { sayAddition } from '../../src-enclave/common/i18n/addition-messages.ts';
-export { decodePlan, hasServerOptimiser } from '../../src-enclave/common/schemas/results/decode-plan.ts';
+export {
+  areEpochsOpen,
+  hasServerOptimiser,
+  modeOf,
+  shownRecipe,
+  type RunPlan,
+} from '../../src-enclave/common/schemas/results/run-plan.ts';
+export {
+  linearStageOf,
+  passesOf,
+  roundsOf,
+  scheduleOfSplit,
+  taskSchema,
+} from '../../src-enclave/common/schemas/recipe.ts';
 export { defaultVirtualTokens } from '../../src-enclave/common/options/default-hyperparameters.ts';

@@ -37,7 +37,7 @@ export function useRunMessages(): RunMessages {
       case 'lora':
         return rank === null ? t('runs.adapter.loraPlain') : t('runs.adapter.lora', { rank: format.count(rank) });
       case 'prefix': {
-        const tokens = plan?.adapter.virtualTokens ?? null;
+        const tokens = plan?.recipe.virtualTokens ?? null;
         return tokens === null
           ? t('runs.adapter.prefixPlain')
           : t('runs.adapter.prefix', { tokens: format.count(tokens) });

@@ -9,7 +9,7 @@ import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
 import { relativeDistance } from '../../src-enclave/ml/engine/relative-distance.ts';
 import { isEncoder } from '../../src-enclave/ml/model/config.ts';
 import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
-import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
 import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/workflows/runs/run-model.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';

@@ -5,7 +5,7 @@ import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-encl
 import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
 import { expectFiniteWeights } from '../../src-enclave/ml/model/weights/expect-numbers.ts';
 import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
-import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { untrained } from '../../src-enclave/workflows/runs/open-adapter.ts';
 import { initialParameters } from '../../src-enclave/workflows/runs/run-model.ts';
 import { greedy } from '../../src-enclave/ml/training/generation/sampling.ts';

@@ -11,7 +11,7 @@ import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { elementCount } from '../../src-enclave/common/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
-import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { sharedFloats } from '../../src-enclave/ml/engine/parameter-layout.ts';
 import { initialValues } from '../../src-enclave/ml/model/adapters/adapter.ts';
 import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-enclave/ml/model/checkpoint.ts';

@@ -8,11 +8,8 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
-import {
-  runEventSchema,
-  integersSchema,
-  arithmeticSchema,
-} from '../../src-enclave/common/schemas/results/run-events.ts';
+import { runEventSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { integersSchema, arithmeticSchema } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
 import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';

@@ -15,7 +15,7 @@ import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { sumOf } from '../../src-enclave/common/base/sums.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { noiseCost, plannedNoise } from '../../src-enclave/common/schemas/dp/noise-costs.ts';
-import type { RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { samples } from '../../src-enclave/common/schemas/datasets/samples.ts';
 import { samplePath, splitBeside } from '../../src-enclave/workflows/runs/run-data.ts';
 import { train } from '../../src-enclave/workflows/runs/train.ts';

@@ -52,10 +52,7 @@ async function ofCloister(out: string) {
 
 const peerSchema = z.object({ untrained: z.number(), loss: z.number(), parameters: z.int() });
 
-function ofPeer(
-  { plan: { adapter, training }, perplexity }: Awaited<ReturnType<typeof ofCloister>>,
-  rowsAtOnce: number,
-) {
+function ofPeer({ plan: { adapter, recipe }, perplexity }: Awaited<ReturnType<typeof ofCloister>>, rowsAtOnce: number) {
   const lengths = train.map((messages) => JSON.stringify(messages).length);
   const job = {
     train,
@@ -63,12 +60,12 @@ function ofPeer(
     test,
     rowsAtOnce,
     dtype: values.dtype,
-    learningRate: training.learningRate,
+    learningRate: recipe.learningRate,
     model: resolve(model),
     threads: availableParallelism(),
-    targets: adapter.targets.includes('all-linear') ? 'all-linear' : adapter.targets,
-    epochs: Array.from({ length: training.epochs }, (_, epoch) =>
-      planEpoch(lengths, training.batchSize, createRandom(1, 'batches', epoch)),
+    targets: adapter.modules.includes('all-linear') ? 'all-linear' : adapter.modules,
+    epochs: Array.from({ length: recipe.epochs }, (_, epoch) =>
+      planEpoch(lengths, recipe.batch, createRandom(1, 'batches', epoch)),
     ),
     out: 'peer',
   };
@@ -76,7 +73,7 @@ function ofPeer(
   const { untrained, loss, parameters } = peerSchema.parse(JSON.parse(printed));
   if (parameters !== adapter.trainableParameters || Math.abs(untrained - Math.log(perplexity.untrained)) > 0.05)
     throw new Error(
-      `PyTorch trained another model: ${parameters} parameters, and a loss of ${untrained} before training.`,
+      `PyTorch trained another model: ${parameters} parameters, and a loss of ${untrained} before recipe.`,
     );
   return { seconds, perplexity: Math.exp(loss) };
 }

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { bundleContents, type BundleContents } from '../../build/bundle-contents.ts';
 import { imageConfig, partyConfig, rootFolder } from '../../build/configs.ts';
 import type { WorkerRequest } from '../../src-enclave/common/base/parallel/job.ts';
-import type { SplitLinear } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { SplitLinear } from '../../src-enclave/common/schemas/recipe.ts';
 import { revisionFor } from '../../src-enclave/common/wire/linear-sums.ts';
 import { readOfficeFolder, writeForOperator } from '../../src-enclave/federation/server/office-folder.ts';
 import { wordBagOf } from '../../src-enclave/ml/model/heads/word-scopes.ts';

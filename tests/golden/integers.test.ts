@@ -6,7 +6,7 @@ import { relativeDistance } from '../../src-enclave/ml/engine/relative-distance.
 import { isEncoder } from '../../src-enclave/ml/model/config.ts';
 import { ModelDefinition, type AdapterConfig } from '../../src-enclave/ml/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
-import type { Arithmetic } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
 import { greedy } from '../../src-enclave/ml/training/generation/sampling.ts';
 import { goldenModels, openGolden } from '../support/golden-models.ts';

@@ -82,7 +82,7 @@ it('oxlint reports every form of a refused import, and comparisons with task nam
   ];
   const byName = [
     "use(task === 'generation');",
-    "use('pair' !== plan.data.task);",
+    "use('pair' !== plan.recipe.task);",
     "use(card?.task === 'context');",
     "use((datasetTask ?? other) === 'pair');",
     "switch (run.task) { case 'pair': }",

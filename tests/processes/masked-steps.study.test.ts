@@ -7,7 +7,8 @@ import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { runProgram } from '../../src-enclave/programs/cli/program.ts';
 import { privacyLossEpsilon } from '../../src-enclave/security/privacy/privacy-loss.ts';
 import { resolveRunOptions, simulateSchema } from '../../src-enclave/common/options/run-options.ts';
-import { planSchema, type RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { simulateHere } from '../support/simulate-here.ts';
 import { writeSmallData } from '../support/cli-data.ts';
@@ -56,9 +57,9 @@ it('takes the DP-SGD steps that ε was planned for under secure aggregation, and
   expect(adapterDigest(second)).toBe(adapterDigest(first));
   expect(existsSync(join(first, 'noise-key'))).toBe(false);
 
-  const { privacy, federation } = planSchema.parse(JSON.parse(readFileSync(join(first, 'plan.json'), 'utf8')));
-  expect(federation).toMatchObject({ together: 'steps', aggregation: { secure: true } });
-  expect(federation?.headSteps).toBeUndefined();
+  const { privacy, recipe } = planSchema.parse(JSON.parse(readFileSync(join(first, 'plan.json'), 'utf8')));
+  expect(recipe.federation).toMatchObject({ mode: 'steps', aggregation: { secure: true } });
+  expect(recipe.federation?.steps?.head).toBeUndefined();
   const party = expectDefined(privacy?.parties['hospital-2'], 'party');
   expect(events.findLast((event) => event.kind === 'step')).toMatchObject({ step: party.steps, steps: party.steps });
   expect(privacyLossEpsilon([party], privacy?.delta ?? 0)).toBeCloseTo(3, 1);

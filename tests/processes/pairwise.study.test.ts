@@ -63,16 +63,16 @@ async function expectToTrain(line: string): Promise<void> {
   expect(lossOf(end)).toBeGreaterThanOrEqual(0);
   const minSteps = isLinear(line) || line.includes('--adapter head') ? 0 : 1;
   expect(stepLosses(end).length).toBeGreaterThanOrEqual(minSteps);
-  const { shielding, privacy, training, federation } = await readRunPlan(join(folder, out));
+  const { shielding, privacy, recipe } = await readRunPlan(join(folder, out));
   const used = {
     '--shielded': shielding,
     '--epsilon': privacy,
-    '--frozen-layers': training.cut,
-    '--method split': federation?.split,
-    '--together steps': federation?.together === 'steps',
+    '--frozen-layers': recipe.frozenLayers,
+    '--method split': recipe.split,
+    '--together steps': recipe.federation?.mode === 'steps',
   };
   for (const [flag, value] of Object.entries(used)) expect(Boolean(value), flag).toBe(line.includes(flag));
-  expect(isSecure(federation?.aggregation ?? 'fedavg')).toBe(isSecureLine(line));
+  expect(isSecure(recipe.federation?.aggregation ?? 'fedavg')).toBe(isSecureLine(line));
 }
 
 // The first lines cover the most pairs, and every mode, adapter and protection.

@@ -99,7 +99,7 @@ it('joins the notes of a registered dataset, with differential privacy and witho
     `train --model ./tiny --threads 1 ${dataset} --patient-level --epsilon 8 --epochs 1 --out run`,
   );
   expect(text).toContain('(rows: 117, patients: 39)');
-  expect(JSON.parse(read('run/plan.json'))).toMatchObject({ data: { patientLevel: true }, privacy: { epsilon: 8 } });
+  expect(JSON.parse(read('run/plan.json'))).toMatchObject({ recipe: { patientLevel: true }, privacy: { epsilon: 8 } });
   expect((await run(`evaluate --adapter run ${dataset} --part all`)).last).toMatchObject({ test: { examples: 39 } });
 });
 

@@ -11,6 +11,7 @@ import type {
   RunRecord,
   RunSummary,
 } from '../../src-main/contract/index.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
 
 export const startMs = Date.UTC(2026, 10, 27, 9, 30);
 
@@ -91,45 +92,24 @@ export function point(
 
 export function plan(change: Partial<RunPlan> = {}): RunPlan {
   return {
-    schema: 1,
+    schema: 2,
     command: 'simulate',
-    seed: 1,
     model: { name: 'minilm-med', sha256: 'a'.repeat(64), modelType: 'bert', weights: 'int8 rows', parameters: 1 },
     data: {
       name: 'sample-pairs.csv',
       sha256: 'b'.repeat(64),
-      task: 'pair',
       fields: {},
-      labels: ['no', 'yes'],
       train: 800,
       validation: 200,
       test: 600,
       truncated: 0,
-      maxTokens: 64,
     },
-    adapter: {
-      kind: 'lora',
-      rank: 8,
-      alpha: 16,
-      dropout: 0,
-      targets: ['all-linear'],
-      virtualTokens: null,
-      trainableParameters: 1000,
-    },
-    training: {
-      epochs: 1,
-      batchSize: 16,
-      learningRate: 0.001,
-      headLearningRate: 0.001,
-      warmupFraction: 0,
-      weightDecay: 0,
-      maxGradientNorm: 1,
-    },
+    recipe: sampleTerms({ rounds: 4, recipe: { targets: 'all' } }).recipe,
+    adapter: { modules: ['all-linear'], trainableParameters: 1000 },
+    maxGradientNorm: 1,
     federation: {
       hospitals: [{ id: 'hospital-1', examples: 400, labelCounts: [200, 200] }],
-      rounds: 4,
       partition: 'dirichlet:0.5',
-      aggregation: 'fedavg',
       compare: false,
     },
     ...change,

@@ -12,6 +12,7 @@ import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { trainEvents } from '../support/run-events.ts';
 import { scenarioRun } from '../support/screens/scenario-run.ts';
 import { finishedStudy, wordCountingStudy } from '../support/screens/study-views.ts';
+import { changedPlan } from '../support/federation/changed-terms.ts';
 
 /** Returns a run that planned one epoch of 90 steps, and took 360. */
 const extended = (revision?: 2): RunEvent[] =>
@@ -19,8 +20,8 @@ const extended = (revision?: 2): RunEvent[] =>
     if (event.kind !== 'started') return event;
     const { plan } = event;
     const headFirst = { words: true, revision, canExtend: true } as const;
-    const data = { ...plan.data, train: 720, window: 64, maxTokens: 65_536, whole: true } as const;
-    return { ...event, plan: { ...plan, data, training: { ...plan.training, epochs: 1, batchSize: 8, headFirst } } };
+    const change = { window: 64, maxTokens: 65_536, whole: true, epochs: 1, batch: 8, headFirst } as const;
+    return { ...event, plan: { ...changedPlan(plan, change), data: { ...plan.data, train: 720 } } };
   });
 const paperOf = (facts: PaperFacts): string => renderHtml(writeManuscript(facts, {}, 'en'));
 const reportOf = (events: RunEvent[]): string => renderReport(events).replaceAll(/(?:<[^>]*>|\s)+/g, ' ');

@@ -5,6 +5,7 @@ import { findMain } from '../../src-enclave/reports/run/findings.ts';
 import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { viewRun } from '../../src-enclave/reports/run/run-view.ts';
 import { planIn, simulateEvents, trainEvents } from '../support/run-events.ts';
+import { changedPlan } from '../support/federation/changed-terms.ts';
 
 const without = (events: readonly RunEvent[], ...kinds: readonly RunEvent['kind'][]): RunEvent[] =>
   events.filter((event) => !kinds.includes(event.kind));
@@ -287,7 +288,7 @@ describe('renderReport', () => {
     const written = (perplexity: number) => ({ examples: 6, loss: Math.log(perplexity), perplexity });
     const events = simulateEvents({ labels: ['a', 'b'] }).map((event): RunEvent => {
       if (event.kind === 'started')
-        return { ...event, plan: { ...event.plan, data: { ...event.plan.data, task: 'generation', labels: [] } } };
+        return { ...event, plan: changedPlan(event.plan, { task: 'generation', labels: [] }) };
       if (event.kind === 'evaluation')
         return { ...event, metrics: written(event.setting === 'localOnly' ? 1508.38 : 1514.79), confusion: null };
       if (event.kind !== 'result') return event;

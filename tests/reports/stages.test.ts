@@ -23,7 +23,7 @@ import { officeSource } from '../support/screens/paper-samples.ts';
 import { trainEvents } from '../support/run-events.ts';
 import { scenarioRun } from '../support/screens/scenario-run.ts';
 import { wordCountingStudy } from '../support/screens/study-views.ts';
-import { changedTerms } from '../support/federation/changed-terms.ts';
+import { changedTerms, changedPlan } from '../support/federation/changed-terms.ts';
 
 const source = officeSource();
 const { steps, linear } = wordCountingStudy().terms.recipe.federation;
@@ -97,9 +97,7 @@ it('says what is unknown about a study without a record', () => {
 
 it('reports the steps of an earlier run, and that its kept model is unknown', () => {
   const events = trainEvents().map((event): RunEvent =>
-    event.kind === 'started'
-      ? { ...event, plan: { ...event.plan, training: { ...event.plan.training, headFirst: { words: true } } } }
-      : event,
+    event.kind === 'started' ? { ...event, plan: changedPlan(event.plan, { headFirst: { words: true } }) } : event,
   );
   expect(renderReport(events)).toMatch(/Linear stage: completed\.[^]*Training: 360 steps\.[^]*not recorded whether/);
   expect(renderReport(events.filter(({ kind }) => kind !== 'step'))).not.toMatch(/Training: \d/);

@@ -2,7 +2,7 @@
 
 import type { GivenFlags } from '../../src-enclave/programs/cli/invocation.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
-import type { RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { train } from '../../src-enclave/workflows/runs/train.ts';
 import { simulateHere } from './simulate-here.ts';
 

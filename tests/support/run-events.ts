@@ -1,7 +1,10 @@
 // A made-up event stream with the shape and size of a real run, for tests of the report. Numbers are invented and fixed.
 
-import type { Metrics, RunEvent, RunPlan, RunResult } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { Metrics, RunEvent, RunResult } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { eventMigration } from '../../src-enclave/migrations/run-events.ts';
+import { sampleTerms } from './federation/sample-terms.ts';
+import { changedPlan } from './federation/changed-terms.ts';
 
 type StartedEvent = Extract<RunEvent, { kind: 'started' }>;
 
@@ -57,9 +60,8 @@ function planOf(
   isGeneration = false,
 ): RunPlan {
   return {
-    schema: 1,
+    schema: 2,
     command,
-    seed: 417,
     model: {
       name: 'minilm-med',
       sha256: '8d95ea743946607fd0925060b8584fb0a16a5d7393870729a2d9b10e95edb1d5',
@@ -70,33 +72,26 @@ function planOf(
     data: {
       name: dataName,
       sha256: '1f0c6dd1a3c4b2f79f1f17f2f16ce1a0e5f1c3a96b8a6c27a3ad9a9e4b36c7d2',
-      task: isGeneration ? 'generation' : 'pair',
       fields: isGeneration ? { question: 'question', answer: 'answer' } : { text: 'chq', pair: 'faq', label: 'value' },
-      labels: [...labels],
       train: 6870,
       validation: 859,
       test: 859,
       truncated: 127,
+    },
+    recipe: {
+      ...sampleTerms().recipe,
+      task: isGeneration ? 'generation' : 'pair',
+      labels: [...labels],
       maxTokens: 128,
-    },
-    adapter: {
-      kind: 'lora',
-      rank: 8,
-      alpha: 16,
       dropout: 0.05,
-      targets: ['query', 'value'],
-      virtualTokens: null,
-      trainableParameters: 74_498,
-    },
-    training: {
-      epochs: 1,
-      batchSize: 16,
+      targets: ['q', 'v'],
       learningRate: 0.002,
       headLearningRate: 0.005,
-      warmupFraction: 0,
-      weightDecay: 0,
-      maxGradientNorm: 1,
+      seed: 417,
+      federation: null,
     },
+    adapter: { modules: ['query', 'value'], trainableParameters: 74_498 },
+    maxGradientNorm: 1,
     federation: null,
   };
 }
@@ -148,8 +143,10 @@ export function simulateEvents(options: SimulateOptions = {}): RunEvent[] {
     return { id, examples: labelCounts.reduce((sum, count) => sum + count, 0), labelCounts };
   });
   const plan: RunPlan = {
-    ...planOf('simulate', labels, options.dataName ?? 'RQE question entailment'),
-    federation: { hospitals, rounds, partition: 'dirichlet:0.5', aggregation: 'fedavg', compare: isCompared },
+    ...changedPlan(planOf('simulate', labels, options.dataName ?? 'RQE question entailment'), {
+      federation: { mode: 'rounds', rounds, aggregation: 'fedavg' },
+    }),
+    federation: { hospitals, partition: 'dirichlet:0.5', compare: isCompared },
   };
   const events: RunEvent[] = [{ kind: 'started', startedAt: '2026-11-22T17:45:00.000Z', resumed: false, plan }];
   const evaluate = (round: number, accuracy: number, split: 'validation' | 'test'): RunEvent => ({

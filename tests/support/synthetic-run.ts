@@ -2,8 +2,10 @@
 // are invented and the same every time.
 
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Metrics, RunEvent, RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { Metrics, RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { planIn, simulateEvents } from './run-events.ts';
+import { changedPlan } from './federation/changed-terms.ts';
 
 export type SyntheticSize = {
   readonly rounds: number;
@@ -34,8 +36,8 @@ function planOf({ rounds, hospitals }: SyntheticSize): RunPlan {
     labelCounts: [60 + index, 40],
   }));
   return {
-    ...planIn(simulateEvents()),
-    federation: { hospitals: parties, rounds, partition: 'dirichlet:0.5', aggregation: 'fedavg', compare: false },
+    ...changedPlan(planIn(simulateEvents()), {}, { rounds }),
+    federation: { hospitals: parties, partition: 'dirichlet:0.5', compare: false },
   };
 }
 

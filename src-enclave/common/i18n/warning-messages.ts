@@ -1,7 +1,7 @@
 // Words the warnings of runs and studies for the app and the reports. A warning has a code, which has a general text among the catalogue's
 // `remarks`, and may have a note with arguments. Its English `message` is written for the terminal.
 
-import type { RunPlan } from '../schemas/results/run-events.ts';
+import type { RunPlan } from '../schemas/results/run-plan.ts';
 import { renderNote, type CodedNote } from './note-messages.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { catalogues, messageFor } from './sentence.ts';
@@ -17,12 +17,14 @@ export function renderWarning(
   language: ResultLanguage,
   plan: RunPlan | null = null,
 ): string | null {
-  const data = plan?.data;
-  const args = data && {
-    count: data.truncated,
-    all: data.train + data.validation + data.test,
-    maxTokens: data.maxTokens,
-  };
+  const args =
+    plan === null
+      ? {}
+      : {
+          count: plan.data.truncated,
+          all: plan.data.train + plan.data.validation + plan.data.test,
+          maxTokens: plan.recipe.maxTokens,
+        };
   const isRefusal = Object.hasOwn(catalogues.en.refusals, code);
   return (
     (note && renderNote(note, language)) ??

@@ -2,7 +2,7 @@
 // never record text, keys, tokens or full paths.
 
 import { z } from 'zod';
-import { taskSchema } from '../schemas/results/run-events.ts';
+import { taskSchema } from '../schemas/recipe.ts';
 import { failureSchema } from '../schemas/results/run-record.ts';
 import { consentShareSchema } from '../schemas/datasets/consent-share.ts';
 

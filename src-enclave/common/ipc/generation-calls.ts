@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { checkedResponseSchema } from '../schemas/results/generation-metrics.ts';
-import { taskSchema } from '../schemas/results/run-events.ts';
+import { taskSchema } from '../schemas/recipe.ts';
 import { maxTypedCharacters, triedModelSchema } from '../schemas/results/tried-models.ts';
 import { invoke, notify } from './contract.ts';
 

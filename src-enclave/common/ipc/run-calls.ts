@@ -7,7 +7,7 @@ import { sampleNames } from '../schemas/datasets/samples.ts';
 import { lengthLimitSchema } from '../schemas/datasets/text-lengths.ts';
 import { startTestRunSchema, testRunHospitals, tuningNumbers } from '../schemas/results/test-run.ts';
 import { recordIdSchema } from '../schemas/datasets/records.ts';
-import { taskSchema } from '../schemas/results/run-events.ts';
+import { taskSchema } from '../schemas/recipe.ts';
 import {
   runIdSchema,
   runNameSchema,

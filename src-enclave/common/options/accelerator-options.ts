@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { isNetworkAccelerator, parseAcceleratorAddress, type AcceleratorAddress } from '../base/accelerator-address.ts';
 import { refuse } from './option-values.ts';
-import type { MaskMode } from '../schemas/results/run-events.ts';
+import type { MaskMode } from '../schemas/results/run-plan.ts';
 
 export const acceleratorsSchema = z.string().transform((text, context): readonly string[] => {
   const addresses = text.split(',').map((address) => address.trim());

@@ -5,7 +5,7 @@ import type { Chosen } from './option-schemas.ts';
 import type { dataOptions, registeredOptions } from './table.ts';
 import type { z } from 'zod';
 import { complainTo, type PartitionChoice } from './option-values.ts';
-import { taskSchema } from '../schemas/results/run-events.ts';
+import { taskSchema } from '../schemas/recipe.ts';
 import { hospitalsOfLetters, samples } from '../schemas/datasets/samples.ts';
 import { specOf, hasLabelSets } from '../schemas/tasks/index.ts';
 

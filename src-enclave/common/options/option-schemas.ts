@@ -19,7 +19,7 @@ import { datasetNameSchema } from '../schemas/datasets/dataset.ts';
 import { recordIdSchema } from '../schemas/datasets/records.ts';
 import { sampleNames } from '../schemas/datasets/samples.ts';
 import { encodings, hiddenRowsChoices } from '../schemas/datasets/source-kinds.ts';
-import { taskSchema } from '../schemas/results/run-events.ts';
+import { taskSchema } from '../schemas/recipe.ts';
 import { aggregationText } from '../wire/aggregation-rule.ts';
 import { acceleratorsSchema } from './accelerator-options.ts';
 import { faults } from './fault-options.ts';

@@ -17,19 +17,12 @@ type ZodMaybe<Some> = { [Name in keyof Some]: z.ZodOptional<z.ZodType<Some[Name]
 export type RecordedName = Named<Table, { recorded: string }>;
 type Always = Values<Table, { recorded: 'always' }>;
 type IfChosen = Values<Table, { recorded: 'if-chosen' }>;
-/** The recorded options that have no dedicated field of their own in a plan. */
-type Planned<Of extends Group> = Values<
-  (typeof groups)[Of],
-  { recorded: 'if-chosen' } | { recorded: 'always'; kind: 'toggle' }
->;
 type Given = { readonly [Name in RecordedName]?: unknown };
 
 type Entry = readonly [name: RecordedName, option: Option];
 const entriesOf = (group: Group): Entry[] =>
   Object.entries<Option>(groups[group]).filter((entry): entry is [RecordedName, Option] => 'recorded' in entry[1]);
 const agreed = [...entriesOf('adapter'), ...entriesOf('training')].filter(([, { recorded }]) => recorded !== 'apart');
-const planned = (group: Group) =>
-  entriesOf(group).filter(([, { recorded, kind }]) => recorded === 'if-chosen' || kind === 'toggle');
 
 /** Builds an object with one property per entry. The caller derives the type `Made` from the same entries. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters
@@ -73,16 +66,7 @@ export const ifChosenNames = Object.values(byName<Record<string, IfChosenName>>(
 export const ifChosenOptions = (values: Given): { [Name in IfChosenName]: IfChosen[Name] | undefined } =>
   byName(ifChosen, (option, name) => (isChosen([name, option], values) ? values[name] : undefined));
 
-export const planFields = <Of extends Group>(group: Of): ZodMaybe<Planned<Of>> =>
-  byName(planned(group), (option) => stored(option).optional());
-
-export const planOptions = <Of extends Group>(group: Of, values: Given): Maybe<Planned<Of>> =>
-  byName(
-    planned(group).filter((entry) => isChosen(entry, values)),
-    (_, name) => values[name],
-  );
-
-type NamedAdapter = {
+export type NamedAdapter = {
   readonly adapter: Always['adapter'];
   readonly rank: number | null;
   readonly virtualTokens: number | null;

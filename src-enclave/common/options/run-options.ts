@@ -17,7 +17,9 @@ import {
   isAdapterOpen,
 } from './default-hyperparameters.ts';
 import type { Retraining } from '../schemas/datasets/records.ts';
-import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../schemas/results/run-events.ts';
+import type { Task } from '../schemas/results/run-events.ts';
+import { trainingNumberSchema, type TrainingNumber } from '../schemas/recipe.ts';
+import type { MaskMode } from '../schemas/results/run-plan.ts';
 import { samples } from '../schemas/datasets/samples.ts';
 import { threadChoice, type ThreadChoice } from './threads.ts';
 import { commandOptions } from './commands.ts';

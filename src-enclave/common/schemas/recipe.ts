@@ -3,9 +3,9 @@
 
 import { z } from 'zod';
 import { sentencePoolingSchema } from '../options/pooling.ts';
-import { readingFields } from '../options/reading.ts';
+import { readingFields, type Reading } from '../options/reading.ts';
 import { recipeFields } from '../options/recorded.ts';
-import { adapterOptions, federationOptions, trainingOptions } from '../options/table.ts';
+import { adapterOptions, federationOptions } from '../options/table.ts';
 import { tuningPolicySchema } from '../options/tuning-policy.ts';
 import { aggregationSchema } from '../wire/aggregation-rule.ts';
 import { linearTermsSchema, revisionSchema } from '../wire/linear-sums.ts';
@@ -95,8 +95,12 @@ export const recipeSchema = z.strictObject({
   labels: z.array(z.string()),
   ...readingFields,
   ...recipeFields,
+  // These four are adapted to the data, and may then lie outside the limits of their options.
   /** The passes of one round. They can be a fraction if one optimiser takes the steps of all rounds. */
-  epochs: z.number().positive().max(trainingOptions.epochs.max),
+  epochs: z.number().positive(),
+  batch: z.int().positive(),
+  learningRate: z.number().nonnegative(),
+  headLearningRate: z.number().nonnegative(),
   /** The share of steps in which the learning rates rise. The option `warmup` is present only if the user chose it. */
   warmupFraction: z.number().min(0).max(1),
   /** The factor by which the default learning rates were lowered for this model. The rates above already include it. */
@@ -146,10 +150,22 @@ export const recipeSchema = z.strictObject({
 });
 export type Recipe = Readonly<z.infer<typeof recipeSchema>>;
 
+/** Centralised training counts as one round. */
+export const roundsOf = ({ federation }: Recipe): number => federation?.rounds ?? 1;
+
 /** Returns the number of passes over the rows in all rounds together. */
-export const passesOf = ({ epochs, federation }: Recipe): number =>
-  Math.max(1, Math.round((federation?.rounds ?? 1) * epochs));
+export const passesOf = (recipe: Recipe): number => Math.max(1, Math.round(roundsOf(recipe) * recipe.epochs));
 
 /** Returns the hyperparameters that the server adapts to the hospitals' rows. */
 export const fittedNumbersOf = ({ federation, split }: Recipe): readonly TrainingNumber[] =>
   (federation?.steps ?? scheduleOfSplit(split))?.fitted ?? [];
+
+/** Returns the linear stage of the main model, whichever party fits it. */
+export const linearStageOf = ({ headFirst, federation, split }: Recipe) =>
+  federation === null ? (headFirst ?? undefined) : (split ?? federation).linear;
+
+/** Returns the recipe with another way to read the texts. */
+export function withReading(recipe: Recipe, reading: Reading): Recipe {
+  const others = Object.entries(recipe).filter(([name]) => !Object.hasOwn(readingFields, name));
+  return recipeSchema.parse({ ...Object.fromEntries(others), ...reading });
+}

@@ -5,7 +5,7 @@ import type { Clock } from '../../common/base/clock.ts';
 import type { DivergenceCheck } from '../../ml/training/divergence.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { AggregationRule } from '../../common/wire/aggregation-rule.ts';
-import type { HeadSteps } from '../../common/schemas/results/run-events.ts';
+import type { HeadSteps } from '../../common/schemas/recipe.ts';
 import type { LinearTerms } from '../../common/wire/linear-sums.ts';
 import type { AfterLinearStage } from '../../ml/training/federated/stepping-plan.ts';
 import type { LinearTask } from '../../ml/training/linear/fit-linear.ts';

@@ -6,7 +6,7 @@ import { clipGradient, updateMeanSquare, ratioToTypicalNorm } from '../../ml/agg
 import { federatedAverage } from '../../ml/aggregation/fedavg.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { labelWeightRange } from '../../common/wire/federation-messages.ts';
-import type { HeadSteps } from '../../common/schemas/results/run-events.ts';
+import type { HeadSteps } from '../../common/schemas/recipe.ts';
 import { balancedWeights } from '../../ml/training/linear/label-prior.ts';
 import { linearSchedule, scheduleFactor } from '../../ml/training/optimizer/schedule.ts';
 import { warmupFraction } from '../../ml/training/scale-to-dataset.ts';

@@ -1,6 +1,6 @@
 // Describes a recipe's linear stage to the code that fits it, whether from the hospitals' sums or on the server of a split model.
 
-import type { Recipe } from '../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../common/schemas/recipe.ts';
 import type { LinearTerms } from '../../common/wire/linear-sums.ts';
 import type { LinearTask } from '../../ml/training/linear/fit-linear.ts';
 import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';

@@ -3,7 +3,8 @@
 
 import { defaultHyperparameters, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
-import { scheduleOfSplit, trainingNumberSchema, type RunPlan } from '../../common/schemas/results/run-events.ts';
+import { scheduleOfSplit, trainingNumberSchema, type Recipe } from '../../common/schemas/recipe.ts';
+import { modeOf, type RunPlan } from '../../common/schemas/results/run-plan.ts';
 import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import { isTuningChosen, trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
@@ -23,8 +24,6 @@ import type { SafeguardedTraining } from '../../ml/training/safeguards.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { evaluateModel, evaluationBatch, type Evaluator } from '../../ml/training/evaluation/evaluation.ts';
-import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
-import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 export type LocalRecipe = Omit<TrainerNumbers, keyof TrainingNumbers> & {
@@ -117,19 +116,19 @@ export function numbersInSimulation(
   options: SimulateOptions,
   plan: RunPlan,
 ): Pick<LocalRecipe, 'numbers'> & { readonly isTuningAsked: boolean } {
-  const { data, training, privacy } = plan;
-  const { mode, split } = decodePlan(plan);
+  const [{ recipe, privacy }, mode] = [plan, modeOf(plan)];
+  const { split } = recipe;
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
   const isFitted = (mode === 'steps' || split?.schedule !== undefined) && !privacy;
-  if (training.headFirst === undefined && !isFitted) return { numbers: () => ofFederation, isTuningAsked: true };
+  if (recipe.headFirst === null && !isFitted) return { numbers: () => ofFederation, isTuningAsked: true };
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
   const arePassesOpen = mode === 'steps' || (options.dpSgd ?? scheduleOfSplit(split)) !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
-  const defaults = withTuningRate(defaultHyperparameters(options, training), options);
-  const usual = { ...defaults, ...scaledRates(defaults, training.rateFactor ?? 1) };
+  const defaults = withTuningRate(defaultHyperparameters(options, recipe), options);
+  const usual = { ...defaults, ...scaledRates(defaults, recipe.rateFactor ?? 1) };
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   return {
-    numbers: (texts, tuning) => fittedTo(texts, given, { ...data, ...training }, tuning, open),
+    numbers: (texts, tuning) => fittedTo(texts, given, recipe, tuning, open),
     isTuningAsked: isTuningChosen({ ...options, open }),
   };
 }

@@ -2,7 +2,7 @@
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { LinearPlan, SteppingPlan } from '../coordinators/coordinator-options.ts';
-import type { Recipe } from '../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../common/schemas/recipe.ts';
 import { steppingOf } from '../../ml/recipe/schedule.ts';
 import { linearTaskOf } from '../local/linear-task.ts';
 

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { declaredCpuFeature, detectCpuFeature } from '../../common/base/cpu-features.ts';
-import type { Integers } from '../../common/schemas/results/run-events.ts';
+import type { Integers } from '../../common/schemas/results/run-plan.ts';
 import { addsBytesExactly, roundingError } from './integer-probe.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 

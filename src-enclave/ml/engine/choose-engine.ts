@@ -8,7 +8,7 @@ import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { isTfjsNodeRequested } from '../../common/base/tfjs-node.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { gpuProvidersOn } from '../../common/options/gpu-providers.ts';
-import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../common/schemas/results/run-plan.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { knownGpu, type GpuProvider } from './gpu-probe-result.ts';

@@ -2,7 +2,7 @@
 
 import { expectDefined } from '../../common/base/expect.ts';
 import { createRandom } from '../../common/base/random.ts';
-import type { Integers } from '../../common/schemas/results/run-events.ts';
+import type { Integers } from '../../common/schemas/results/run-plan.ts';
 import { gradients } from '../tensor/gradient.ts';
 import { Graph, type Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';

@@ -1,6 +1,6 @@
 // Creates the CPU executor for an arithmetic: our WebAssembly kernels for int16, otherwise ONNX Runtime.
 
-import type { Arithmetic, PreciseArithmetic } from '../../common/schemas/results/run-events.ts';
+import type { Arithmetic, PreciseArithmetic } from '../../common/schemas/results/run-plan.ts';
 import type { Executor, WeightSource, CompiledProgram, Program } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { OnnxExecutor, type OnnxExecutorOptions } from './onnx/onnx-executor.ts';

@@ -1,7 +1,8 @@
 // The inputs of `resolveRecipe`: what the user chose, and what is known about the model and the data.
 
 import type { Reading } from '../../common/options/reading.ts';
-import type { HeadSteps, Split, Together } from '../../common/schemas/results/run-events.ts';
+import type { Together } from '../../common/schemas/results/run-events.ts';
+import type { HeadSteps, Split } from '../../common/schemas/recipe.ts';
 import type { Aggregation } from '../../common/wire/aggregation-rule.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { areLong, windowCount } from '../training/batching/windows.ts';

@@ -5,8 +5,6 @@ import { recipeOptions } from '../../common/options/recorded.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import type { Method } from '../../common/schemas/results/run-events.ts';
 
-export { passesOf, type FederationRecipe, type Recipe } from '../../common/schemas/recipe.ts';
-
 /** The options that `train` and `simulate` have in common. */
 export type SharedOptions = Omit<TrainOptions, 'command' | 'patience' | 'shielded' | 'newHead' | 'folds'>;
 

@@ -4,7 +4,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import { deltaFor, fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
-import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import type { TrainingNumber, Recipe } from '../../common/schemas/recipe.ts';
 import { hasOffsets, specOf, supports, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { extractorRevision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
@@ -18,7 +18,7 @@ import { planTuning } from '../training/linear/tuning-plan.ts';
 import { scaledRates, trainingRecipe } from '../training/scale-to-dataset.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
-import { askedFrozenLayers, statedSettings, type Recipe } from './recipe.ts';
+import { askedFrozenLayers, statedSettings } from './recipe.ts';
 import { isTuningChosen, steppingOf } from './schedule.ts';
 import { hasChoices } from '../training/fields/cues.ts';
 import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';

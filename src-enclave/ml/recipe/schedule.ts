@@ -5,7 +5,7 @@ import { linearSchedule } from '../training/optimizer/schedule.ts';
 import { maxGradientNorm, type TrainingNumbers } from '../training/scale-to-dataset.ts';
 import type { TrainerOptions } from '../training/trainer.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
-import { passesOf, type Recipe } from './recipe.ts';
+import { passesOf, type Recipe } from '../../common/schemas/recipe.ts';
 import { divergenceCheckOf } from '../training/divergence.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';

@@ -3,14 +3,13 @@
 
 import { tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import { policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
-import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import { passesOf, type TrainingNumber, type Recipe } from '../../common/schemas/recipe.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
 import { scaledRates, trainingRecipe, type TrainingNumbers } from '../training/scale-to-dataset.ts';
 import type { DataFacts, RecipeOptions } from './facts.ts';
-import { passesOf, type Recipe } from './recipe.ts';
 
 /** Adapts the `open` settings to the rows of all hospitals. The returned `epochs` cover all rounds. */
 export function splitNumbers(

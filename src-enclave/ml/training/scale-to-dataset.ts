@@ -2,7 +2,8 @@
 // optimiser: centralised training, and synchronous training, where `rows` is the total of all hospitals. The functions are pure, so the
 // recipe can be recomputed wherever it is needed. docs/explanations/recipe.md describes the rules.
 
-import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import type { Task } from '../../common/schemas/results/run-events.ts';
+import type { TrainingNumber } from '../../common/schemas/recipe.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import type { TuningPlan } from './linear/tuning-plan.ts';
 import { lengthDefaults, type Learner, taskDefaults, tuningConstants } from '../../common/options/tuning-policy.ts';

@@ -1,7 +1,7 @@
 // The types of the benchmark's results, and the median that summarises repeated runs.
 
 import type { GpuProvider } from '../../ml/engine/gpu-probe-result.ts';
-import { arithmeticSchema, type Arithmetic, type Integers } from '../../common/schemas/results/run-events.ts';
+import { arithmeticSchema, type Arithmetic, type Integers } from '../../common/schemas/results/run-plan.ts';
 
 export type ComputeModeResult = {
   /** The median time of one step. */

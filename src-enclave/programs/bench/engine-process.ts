@@ -16,7 +16,7 @@ import { isEncoder } from '../../ml/model/config.ts';
 import { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { weightSource } from '../../ml/model/weights/weight-source.ts';
 import { initialValues } from '../../ml/model/adapters/adapter.ts';
-import { arithmeticSchema } from '../../common/schemas/results/run-events.ts';
+import { arithmeticSchema } from '../../common/schemas/results/run-plan.ts';
 import { Graph } from '../../ml/tensor/graph.ts';
 import { operators } from '../../ml/tensor/operators.ts';
 import { initAdamW, updateAdamW } from '../../ml/training/optimizer/adamw.ts';

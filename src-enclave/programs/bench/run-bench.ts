@@ -12,7 +12,7 @@ import { sourceOptions } from '../../common/base/source-program.ts';
 import type { GpuProvider } from '../../ml/engine/gpu-probe-result.ts';
 import type { MemorySetting } from '../../ml/engine/onnx/messages.ts';
 import { onnxRuntimeVersion } from '../../ml/engine/onnx/runtime-version.ts';
-import { arithmeticSchema, type Arithmetic } from '../../common/schemas/results/run-events.ts';
+import { arithmeticSchema, type Arithmetic } from '../../common/schemas/results/run-plan.ts';
 import { benchCases, type BenchCase } from './bench-cases.ts';
 import { median, type BenchReport, type CaseResult, type PeerName, type ComputeMode } from './bench-report.ts';
 import { gemmAnswer, infoAnswer, LineProcess, stepAnswer } from './line-process.ts';

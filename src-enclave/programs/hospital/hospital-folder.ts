@@ -28,7 +28,7 @@ import {
   preciseArithmeticSchema,
   type Arithmetic,
   type PreciseArithmetic,
-} from '../../common/schemas/results/run-events.ts';
+} from '../../common/schemas/results/run-plan.ts';
 import { type HospitalEvent, type TimedEvent } from '../../common/schemas/study/hospital-events.ts';
 import { eventsOfFolder, studyEventsFile } from '../../security/storage/study-events.ts';
 import { missingKey, sealFolder } from '../../common/base/sealed-folders.ts';

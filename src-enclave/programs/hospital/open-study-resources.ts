@@ -7,7 +7,7 @@ import { readInvitation } from '../../security/channel/invitation.ts';
 import { expectPrimitives } from '../../security/channel/self-test.ts';
 import type { AskLender } from '../../ml/engine/remote/remote-executor.ts';
 import type { HospitalJob, LocalData } from '../../common/schemas/study/hospital-job.ts';
-import { arithmeticSchema, type Arithmetic } from '../../common/schemas/results/run-events.ts';
+import { arithmeticSchema, type Arithmetic } from '../../common/schemas/results/run-plan.ts';
 import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import { expectRegistered } from '../../data/registry/permission.ts';
 import { gpuProviderSchema, knownGpu } from '../../ml/engine/gpu-probe-result.ts';

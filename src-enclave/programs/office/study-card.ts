@@ -83,7 +83,7 @@ function fromTerms(terms: StudyTerms, result: ResultModel, moreParts: readonly s
   const parts = [
     `Base model: ${escaped(model.name)}, licence ${escaped(model.licence)}, SHA-256 \`${model.sha256}\``,
     // The recipe does not describe an adapter that is only validated.
-    ...(terms.counts?.given ? [] : [`Adapter: ${adapterName({ ...recipe, kind: recipe.adapter })}`]),
+    ...(terms.counts?.given ? [] : [`Adapter: ${adapterName(recipe)}`]),
     `Task: ${recipe.task}${labels}`,
     `Terms hash: \`${termsHash(terms)}\``,
   ];

@@ -2,7 +2,8 @@
 // consist of counts and settings only.
 
 import { isReadWhole } from '../../common/options/reading.ts';
-import type { Confusion, Metrics, RunPlan, Task } from '../../common/schemas/results/run-events.ts';
+import type { Confusion, Metrics, Task } from '../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../common/schemas/results/run-plan.ts';
 import type { RowsUsed } from '../../common/schemas/study/rows-used.ts';
 import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
 import type { Sentence } from '../../common/i18n/sentence.ts';
@@ -10,6 +11,7 @@ import type { WordedCount } from '../../common/i18n/count-messages.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { besideEpsilon, type ResultModel } from '../../common/schemas/results/result-model.ts';
 import { sayStages } from '../../common/i18n/stage-messages.ts';
+import type { NamedAdapter } from '../../common/options/recorded.ts';
 
 /** A withdrawal of people or datasets whose rows had been used. It holds counts, never identities. */
 export type TakenOut = {
@@ -72,7 +74,7 @@ export type PageFacts = {
   /** The class and time of the server's attestation. Null if no server was verified. */
   readonly server: { readonly class: string; readonly atMs: number } | null;
   readonly model: { readonly name: string; readonly sha256: string | null };
-  readonly adapter: Pick<RunPlan['adapter'], 'kind' | 'rank' | 'virtualTokens' | 'dora'>;
+  readonly adapter: NamedAdapter;
   readonly trainedNumbers: number | null;
   /** The length at which texts are truncated. Null if no text is truncated. */
   readonly maxTokens: number | null;
@@ -105,13 +107,13 @@ export function resultFacts(
 export function modelFactsOf(
   plan: RunPlan,
 ): Pick<PageFacts, 'task' | 'labels' | 'model' | 'trainedNumbers' | 'maxTokens' | 'seed'> {
-  const { data, model, adapter, seed } = plan;
+  const { recipe, model, adapter } = plan;
   return {
-    task: data.task,
-    labels: data.labels,
+    task: recipe.task,
+    labels: recipe.labels,
     model: { name: model.name, sha256: model.sha256 },
     trainedNumbers: adapter.trainableParameters,
-    maxTokens: isReadWhole(data) ? null : data.maxTokens,
-    seed,
+    maxTokens: isReadWhole(recipe) ? null : recipe.maxTokens,
+    seed: recipe.seed,
   };
 }

@@ -5,8 +5,8 @@ import { runOfMethod, type ComparedMethod } from '../../common/options/compared-
 import type { ModelScore, ScoreMeasure } from '../../common/schemas/results/compared-scores.ts';
 import type { Difference, Interval } from '../../common/schemas/results/confidence-intervals.ts';
 import { meanDifference, meanScored } from '../../common/schemas/results/jackknife.ts';
-import type { Metrics, RunEvent, RunPlan, Setting } from '../../common/schemas/results/run-events.ts';
-import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
+import type { Metrics, RunEvent, Setting } from '../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../common/schemas/results/run-plan.ts';
 
 export type PairedScore = {
   readonly score: number;
@@ -61,7 +61,7 @@ function paired(own: ModelScore, plain: ModelScore): PairedScore {
 function resultOf(method: ComparedMethod, events: readonly RunEvent[], plain: ModelScore): MethodResult | null {
   const [tested] = testsIn(events, 'federated');
   const plan = planIn(events);
-  if (tested === undefined || !plan?.federation) return null;
+  if (tested === undefined || !plan?.recipe.federation) return null;
   const isShielded = plan.shielding !== undefined;
   if (method === 'local') {
     const own = testsIn(events, 'localOnly');
@@ -71,8 +71,7 @@ function resultOf(method: ComparedMethod, events: readonly RunEvent[], plain: Mo
     const seconds = last.seconds - tested.seconds;
     return { method, model: 'own', ...score, seconds, bytes: 0, serverSees: null, isShielded };
   }
-  const { aggregation } = plan.federation;
-  const { split } = decodePlan(plan);
+  const [{ split }, { aggregation }] = [plan.recipe, plan.recipe.federation];
   return {
     method,
     model: tested.metrics.keptModel ?? 'extractor',

@@ -3,14 +3,14 @@
 import { productVersion } from '../../common/base/assets.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { adapterSentence, optionClauses } from '../../common/options/recorded.ts';
-import { plannedRecipe, type RunPlan } from '../../common/schemas/results/run-events.ts';
+import { shownRecipe, modeOf, areEpochsOpen, type RunPlan } from '../../common/schemas/results/run-plan.ts';
 import type { RunRecord } from '../../common/schemas/results/run-record.ts';
 import { clauses } from '../../common/i18n/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { besideEpsilon, resultOfRun, type ResultModel } from '../../common/schemas/results/result-model.ts';
 import type { NoisyTraining, PlannedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
-import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 import { averagedModels } from '../../migrations/recipe.ts';
+import { passesOf } from '../../common/schemas/recipe.ts';
 
 /** Returns the DP-SGD schedule if all parties have the same one. */
 function sharedSchedule({ parties }: PlannedPrivacy): NoisyTraining | undefined {
@@ -21,24 +21,23 @@ function sharedSchedule({ parties }: PlannedPrivacy): NoisyTraining | undefined 
 }
 
 function trainingOf(plan: RunPlan, result: ResultModel): Training {
-  const { federation, training, adapter } = plan;
-  const recipe = plannedRecipe(plan);
-  const { mode, areEpochsOpen, totalEpochs } = decodePlan(plan);
+  const { federation, adapter } = plan;
+  const recipe = shownRecipe(plan);
   return {
     ...result,
-    aggregation: federation?.aggregation ?? 'fedavg',
+    aggregation: recipe.federation?.aggregation ?? 'fedavg',
     adapter: adapterSentence(recipe),
-    describedLabels: adapter.describedLabels,
-    averagesModels: averagedModels(training, result.linear ?? undefined),
+    describedLabels: recipe.describedLabels,
+    averagesModels: averagedModels(recipe, result.linear ?? undefined),
     partition: federation?.partition,
-    isLora: adapter.kind === 'lora',
+    isLora: recipe.adapter === 'lora',
     settings: clauses(
       optionClauses('adapter', recipe),
       optionClauses('training', { ...recipe, ...(plan.privacy && { batch: null }) }),
     ),
     sampling: plan.privacy ? (sharedSchedule(plan.privacy) ?? 'byHospital') : null,
     fitted: [],
-    epochs: areEpochsOpen ? null : mode === 'rounds' ? training.epochs : totalEpochs,
+    epochs: areEpochsOpen(plan) ? null : modeOf(plan) === 'rounds' ? recipe.epochs : passesOf(plan.recipe),
     from: adapter.from ?? null,
   };
 }
@@ -48,7 +47,7 @@ export function factsOfRun({ summary, plan, environment, links }: RunRecord, dat
   const whole = plan && resultOfRun(plan, summary);
   const result = whole?.privacy ? besideEpsilon(whole) : whole;
   if (plan === null || !result?.test) throw failureFor('run-nothing-to-export', 'noTestResultYet');
-  const { data } = plan;
+  const { data, recipe } = plan;
   const { test: model, localOnly, rows, privacy } = result;
   const { centralised, seconds } = summary;
   const { machine, threads } = environment ?? {};
@@ -61,10 +60,10 @@ export function factsOfRun({ summary, plan, environment, links }: RunRecord, dat
     title: summary.name ?? dataset?.toLabel?.description ?? dataset?.card.title ?? data.name,
     affiliation: '',
     notice: summary.kind === 'simulate' ? 'simulation' : summary.trial === null ? null : 'trial',
-    task: data.task,
-    labels: data.labels,
+    task: recipe.task,
+    labels: recipe.labels,
     baseModel: plan.model,
-    reading: data,
+    reading: recipe,
     training: { ...trainingOf(plan, result), epochsRun: summary.epochsRun, maxEpochsRun: summary.maxEpochsRun },
     connection: links?.hospitals.some(({ attestation }) => attestation === 'accepted')
       ? { server: 'simulated', hasPads: links.hospitals.some(({ pad }) => pad !== null) }

@@ -27,7 +27,6 @@ import {
   resultOfOffice,
   type ResultModel,
 } from '../../common/schemas/results/result-model.ts';
-import { scheduleOfSplit } from '../../common/schemas/results/run-events.ts';
 import { averagedModels } from '../../migrations/recipe.ts';
 import { wasDecodedByHospital } from '../../migrations/study-results.ts';
 

@@ -81,7 +81,7 @@ const models = ['alone', 'together', 'pooled'] as const;
 
 function scoreFormat(view: RunView): (value: number) => string {
   const { perplexity, scaleOf } = resultNumbers(view.language);
-  return isGenerative(view.plan.data.task) ? perplexity : scaleOf(comparedBy(view)).value;
+  return isGenerative(view.plan.recipe.task) ? perplexity : scaleOf(comparedBy(view)).value;
 }
 
 function barsOf(score: Score, format: (value: number) => string): readonly Bar[] {
@@ -97,7 +97,7 @@ export function comparisonCard(view: RunView): Block | null {
   if (mean.alone === null && mean.pooled === null) return null;
   const { numbers } = view;
   const { hospitals: say } = view.say;
-  const isGeneration = isGenerative(view.plan.data.task);
+  const isGeneration = isGenerative(view.plan.recipe.task);
   const format = scoreFormat(view);
   const scores = view.hospitals.map((hospital) => ({
     name: hospital.name,
@@ -144,7 +144,7 @@ export function comparisonCard(view: RunView): Block | null {
 export function labelsCard(view: RunView): Block | null {
   const { numbers } = view;
   const { hospitals: say } = view.say;
-  const { labels } = view.plan.data;
+  const { labels } = view.plan.recipe;
   const hospitals = view.hospitals.filter((hospital) => hospital.labelCounts.length > 0);
   // A report that states ε does not say how many training rows have each label.
   if (hospitals.length === 0 || labels.length === 0 || view.plan.privacy !== undefined) return null;
@@ -199,7 +199,7 @@ export function hospitalsCard(view: RunView): Block | null {
   const format = scoreFormat(view);
   const write = (value: number | null): string => (value === null ? '–' : format(value));
   const named = (style: SeriesStyle, name: string): Text => ({ kind: 'series', swatch: lineSwatch(style), name });
-  const rounds = view.plan.federation?.rounds ?? 0;
+  const rounds = view.plan.recipe.federation?.rounds ?? 0;
   const rows: Text[][] = view.hospitals.map((hospital, index) => {
     const isOwn = (one: { readonly hospital: string }): boolean => one.hospital === hospital.id;
     const { up, down } = bytesOf(view.exchanged.filter(isOwn));
@@ -228,7 +228,7 @@ export function hospitalsCard(view: RunView): Block | null {
     numbers.bytes(all.down),
   ]);
   const ofScores = comparedBy(view) === 'auroc' ? say.gainInAuroc : say.gain;
-  const gain = isGenerative(view.plan.data.task) ? say.difference : ofScores;
+  const gain = isGenerative(view.plan.recipe.task) ? say.difference : ofScores;
   const heads = [
     say.hospital,
     say.examples,

@@ -95,7 +95,8 @@ function references(view: RunView): readonly ReferenceLine[] {
     add(isWeighted ? say.learning.aloneUnweighted : say.hospitals.bars.alone, scoreOf(view, result.localOnly));
   const measure = measureIn(view);
   add(say.learning.words, scoreBy(measure, main?.metrics.baseline));
-  if (!isGenerative(view.plan.data.task) && measure === 'accuracy') add(say.learning.guessing, main?.guessing ?? null);
+  if (!isGenerative(view.plan.recipe.task) && measure === 'accuracy')
+    add(say.learning.guessing, main?.guessing ?? null);
   return lines;
 }
 
@@ -107,7 +108,7 @@ function hasRounds(view: RunView): boolean {
 export function scoreCard(view: RunView): Block | null {
   const { numbers } = view;
   const { learning: say, figures } = view.say;
-  const isGeneration = isGenerative(view.plan.data.task);
+  const isGeneration = isGenerative(view.plan.recipe.task);
   const measure = measureIn(view);
   const score = (evaluation: EvaluationEvent): number | null => scoreOf(view, evaluation.metrics, measure);
   const shared = evaluationPoints(mainEvaluations(view, null), score);

@@ -11,6 +11,7 @@ import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from './r
 import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { formMessages } from '../../common/i18n/form-messages.ts';
 import { linearForm } from '../../common/options/reading.ts';
+import { roundsOf } from '../../common/schemas/recipe.ts';
 
 /** Shows the title, a summary of the run and, for a simulation, its tag. */
 export function titleBlock(view: RunView): Block {
@@ -23,15 +24,15 @@ export function titleBlock(view: RunView): Block {
   ];
   const federation = plan.federation;
   const facts = [
-    linearForm(plan.data)
+    linearForm(plan.recipe)
       ? formMessages[language].extractor
-      : title.adapterOn({ adapter: adapterName(plan.adapter, view.language), model: plan.model.name }),
+      : title.adapterOn({ adapter: adapterName(plan.recipe, view.language), model: plan.model.name }),
     federation &&
-      `${title.hospitals({ count: federation.hospitals.length })}, ${title.rounds({ count: federation.rounds })}`,
-    title.seed({ seed: String(plan.seed) }),
+      `${title.hospitals({ count: federation.hospitals.length })}, ${title.rounds({ count: roundsOf(plan.recipe) })}`,
+    title.seed({ seed: String(plan.recipe.seed) }),
     title.started({ at: formatMoment(view.startedAt, language) }),
   ].filter((fact) => fact !== null);
-  const kicker = `${isSimulated ? title.simulation : title.training} › ${specOf(plan.data.task).words[language].name}`;
+  const kicker = `${isSimulated ? title.simulation : title.training} › ${specOf(plan.recipe.task).words[language].name}`;
   return { kind: 'title', kicker, text: plan.data.name, tags, facts: facts.join(' · ') };
 }
 
@@ -70,7 +71,7 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
       value: unit === undefined ? figure : `${figure} ${unit}`,
       note: detail,
     }));
-  if (isGenerative(view.plan.data.task)) {
+  if (isGenerative(view.plan.recipe.task)) {
     if (metrics.perplexity !== undefined)
       figures.push({ name: say.perplexity, value: numbers.perplexity(metrics.perplexity), note: rows });
   } else if (metrics.accuracy !== undefined)
@@ -93,7 +94,7 @@ function pooledFigure(view: RunView): KeyFigure | null {
   if (pooled === null || together === null) return null;
   const { numbers } = view;
   const say = view.say.figures;
-  const isGeneration = isGenerative(view.plan.data.task);
+  const isGeneration = isGenerative(view.plan.recipe.task);
   const measure = measureIn(view);
   const size = numbers.number(Math.abs(pooled - together) * 100, 1);
   const points = say.points({ size, count: size === numbers.number(1, 1) ? 1 : 0 });

@@ -6,7 +6,6 @@ import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import { renderNote } from '../../common/i18n/note-messages.ts';
 import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.ts';
-import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import { describePrivacy } from '../describe-privacy.ts';
 import { folded, paragraphs, section, table, type Block } from '../render/blocks.ts';
@@ -19,7 +18,8 @@ function consentLines({ plan: { data }, sampleConsent, language, say }: RunView)
   return leftOut.length > 0 ? leftOut : [`${sayConsent(sampleConsent, language)}.`];
 }
 
-function simulationLines({ plan: { federation }, protections, say: { protections: say } }: RunView): readonly string[] {
+function simulationLines({ plan, protections, say: { protections: say } }: RunView): readonly string[] {
+  const { federation } = plan.recipe;
   if (federation === null) return [];
   return [
     protections.has('attestation') ? say.attestation : say.noAttestation,
@@ -44,14 +44,14 @@ export function privacyCard(view: RunView): Block | null {
     byParty,
     [say.learning.columns.where, columns.people, columns.steps, columns.sampleRate, columns.noise],
     Object.entries(privacy.parties).map(([party, { people, steps, sampleRate, noiseMultiplier }]) => [
-      party === 'train' || decodePlan(plan).split ? allRows : nameOf(party, view.language),
+      party === 'train' || plan.recipe.split ? allRows : nameOf(party, view.language),
       numbers.count(people),
       numbers.count(steps),
       numbers.percent(sampleRate),
       numbers.significant(noiseMultiplier),
     ]),
   );
-  const labels = plan.adapter.describedLabels;
+  const labels = plan.recipe.describedLabels;
   const lines = [
     describePrivacy(privacy, plan.adapter.from, say.people),
     renderMessage(costSentence(...noise), view.language),

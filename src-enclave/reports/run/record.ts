@@ -1,6 +1,6 @@
 // Shows what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
 
-import { integerBits, type Arithmetic, plannedRecipe } from '../../common/schemas/results/run-events.ts';
+import { integerBits, shownRecipe, areEpochsOpen, type Arithmetic } from '../../common/schemas/results/run-plan.ts';
 import { renderWarning } from '../../common/i18n/warning-messages.ts';
 import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
@@ -12,7 +12,7 @@ import { renderMessage } from '../../common/i18n/sentence.ts';
 import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { typeSentence, formMessages } from '../../common/i18n/form-messages.ts';
 import { sayStages, stageMessages } from '../../common/i18n/stage-messages.ts';
-import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
+import { linearStageOf } from '../../common/schemas/recipe.ts';
 
 type Rows = readonly Definition[];
 
@@ -38,13 +38,13 @@ function modelGroup(view: RunView): Block {
 }
 
 function dataGroup(view: RunView): Block {
-  const { data } = view.plan;
+  const { data, recipe } = view.plan;
   const { numbers } = view;
   const { plan: say } = view.say;
   const texts = data.truncated === 0 ? say.noTexts : say.texts({ count: data.truncated });
   return termsUnder(say.data, [
     [say.name, data.name],
-    [say.task, specOf(data.task).words[view.language].name],
+    [say.task, specOf(recipe.task).words[view.language].name],
     [
       say.columns,
       Object.entries(data.fields)
@@ -55,8 +55,8 @@ function dataGroup(view: RunView): Block {
     [say.validationRows, numbers.count(data.validation)],
     [say.testRows, numbers.count(data.test)],
     [say.leftOut, data.leftOut ? numbers.count(data.leftOut.refused + data.leftOut.withdrawn) : null],
-    [say.labels, data.labels.length === 0 || data.form ? null : data.labels.join(', ')],
-    [say.longest, isReadWhole(data) ? say.whole : say.tokens({ tokens: data.maxTokens, texts })],
+    [say.labels, recipe.labels.length === 0 || recipe.form ? null : recipe.labels.join(', ')],
+    [say.longest, isReadWhole(recipe) ? say.whole : say.tokens({ tokens: recipe.maxTokens, texts })],
     ['SHA-256', hash(data.sha256, view)],
   ]);
 }
@@ -75,31 +75,32 @@ function adapterGroup(view: RunView): Block {
   const share =
     plan.model.parameters > 0 ? ` (${numbers.percent(adapter.trainableParameters / plan.model.parameters)})` : '';
   return termsUnder(say.adapter, [
-    [say.kind, adapterName(adapter, view.language)],
-    ...optionsOf(view, 'adapter', plannedRecipe(plan)),
+    [say.kind, adapterName(plan.recipe, view.language)],
+    ...optionsOf(view, 'adapter', shownRecipe(plan)),
     [say.trained, `${numbers.count(adapter.trainableParameters)}${share}`],
   ]);
 }
 
 function epochsRow({ plan, epochsRun, numbers, say: { plan: say } }: RunView): Rows[number] {
-  const { linear, areEpochsOpen } = decodePlan(plan);
+  const { recipe } = plan;
+  const linear = linearStageOf(recipe);
   if (epochsRun !== undefined) return [linear ? say.epochsRun : say.epochsInAll, numbers.significant(epochsRun)];
-  if (areEpochsOpen) return [say.epochs, say.epochsOpen];
-  const { training, federation } = plan;
+  if (areEpochsOpen(plan)) return [say.epochs, say.epochsOpen];
+  const { federation, epochs } = recipe;
   return [
     federation === null ? say.epochs : say.epochsPerRound,
-    `${numbers.significant(training.epochs)}${training.isLengthOpen === true ? say.openLength : ''}`,
+    `${numbers.significant(epochs)}${federation?.steps?.fitted.includes('epochs') ? say.openLength : ''}`,
   ];
 }
 
 function trainingGroup(view: RunView): Block {
   const { plan, numbers } = view;
   const { plan: say, hospitals } = view.say;
-  const { training, federation } = plan;
-  const { split, frozenLayers } = decodePlan(plan);
+  const { recipe, federation } = plan;
+  const { split, frozenLayers } = recipe;
   return termsUnder(say.training, [
     [hospitals.title, federation === null ? null : numbers.count(federation.hospitals.length)],
-    [hospitals.rounds, federation === null ? null : numbers.count(federation.rounds)],
+    [hospitals.rounds, recipe.federation && numbers.count(recipe.federation.rounds)],
     [say.partition, federation?.partition ?? null],
     [say.aggregation, combinedBy(view)],
     [say.split, split === undefined ? null : describeSplit(split, view.language)],
@@ -107,13 +108,13 @@ function trainingGroup(view: RunView): Block {
     [say.maxEpochsRun, view.maxEpochsRun === undefined ? null : numbers.significant(view.maxEpochsRun)],
     [say.frozen, frozenLayers === 0 ? null : say.frozenValue({ layers: frozenLayers })],
     ...optionsOf(view, 'training', {
-      ...plannedRecipe(plan),
+      ...shownRecipe(plan),
       // DP-SGD samples people instead of using a fixed batch size, and the privacy card shows those numbers.
       ...(plan.privacy && { batch: null }),
       // A generative model has no separate head.
-      ...(isGenerative(plan.data.task) && { headLearningRate: null }),
+      ...(isGenerative(plan.recipe.task) && { headLearningRate: null }),
     }),
-    [say.norm, say.atMost({ value: numbers.significant(training.maxGradientNorm) })],
+    [say.norm, say.atMost({ value: numbers.significant(plan.maxGradientNorm) })],
     [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
   ]);
 }
@@ -125,7 +126,7 @@ export function stagesCard({ outcome, language }: RunView): Block | null {
 }
 
 export function planCard(view: RunView): Block {
-  const { form } = view.plan.data;
+  const { form } = view.plan.recipe;
   // The linear extractor uses neither the language model nor the training settings.
   const fields = form?.fields.map((field) => [field.name, renderMessage(typeSentence(field), view.language)] as const);
   const columns = fields

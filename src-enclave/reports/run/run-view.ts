@@ -13,15 +13,14 @@ import type {
   Metrics,
   Protection,
   RunEvent,
-  RunPlan,
   RunResult,
 } from '../../common/schemas/results/run-events.ts';
+import { modeOf, type RunPlan } from '../../common/schemas/results/run-plan.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { hospitalName } from '../../common/i18n/hospital-names.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from '../run-history.ts';
 import { reportMessages, type ReportMessages } from '../report-messages.ts';
 import type { ResultModel } from '../../common/schemas/results/result-model.ts';
-import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 export type Hospital = {
   readonly id: string;
@@ -124,17 +123,17 @@ export function bytesOf(exchanged: RunView['exchanged']): { readonly up: number;
 
 /** Returns what the hospitals send for training. */
 export function sentIn({ plan }: Pick<RunView, 'plan'>): 'adapters' | 'gradients' | 'states' {
-  const { mode } = decodePlan(plan);
+  const mode = modeOf(plan);
   if (mode === 'split') return 'states';
   return mode === 'steps' ? 'gradients' : 'adapters';
 }
 
 /** Describes how the hospitals' contributions were aggregated into one adapter. Null for a run without hospitals. */
 export function combinedBy({ plan, say }: Pick<RunView, 'plan' | 'say'>): string | null {
-  if (plan.federation === null) return null;
+  if (plan.recipe.federation === null) return null;
   const sent = sentIn({ plan });
   if (sent !== 'adapters') return sent === 'gradients' ? say.plan.steps : say.plan.states;
-  const names = aggregationNames(plan.federation.aggregation);
+  const names = aggregationNames(plan.recipe.federation.aggregation);
   return names === 'mean' ? say.plan.averages : names;
 }
 
@@ -171,6 +170,6 @@ export function measureIn(view: RunView): Measure {
  * finite.
  */
 export function scoreOf(view: RunView, metrics: Metrics, measure = measureIn(view)): number | null {
-  const score = isGenerative(view.plan.data.task) ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
+  const score = isGenerative(view.plan.recipe.task) ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
   return Number.isFinite(score) ? score : null;
 }

@@ -11,7 +11,6 @@ import { localSafeguards, type LocalRecipe } from '../../federation/local/local-
 import { reportLinearModel } from './linear-result.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import type { RunContext } from './run-context.ts';
-import { plannedRecipe } from '../../common/schemas/results/run-events.ts';
 import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
@@ -23,6 +22,7 @@ import { divergenceCheckOf } from '../../ml/training/divergence.ts';
 import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { attemptName } from './watch-training.ts';
+import { trainerNumbers } from '../../ml/recipe/schedule.ts';
 
 /** The number of windows that the frozen model processes between two progress events. */
 const windowsPerChunk = 128;
@@ -57,10 +57,10 @@ export function tuningSettings(
   mode: 'train' | 'local-only',
   isTuningAsked: boolean,
 ): TuningSettings {
-  const { headFirst, restarts = null } = prepared.plan.training;
+  const { task, headFirst, restarts } = prepared.recipe;
   return {
     mode,
-    isMultiLabel: hasLabelSets(prepared.plan.data.task),
+    isMultiLabel: hasLabelSets(task),
     revision: headFirst?.revision,
     tuningFactor: tuningFactor(options),
     restarts,
@@ -86,9 +86,9 @@ export function localTuning(context: RunContext, { name, title, stream, numbers,
   const { state, signal, onHeartbeat } = context;
   const { plan, session, evaluator } = context.prepared;
   const recipe: LocalRecipe = {
-    ...plannedRecipe(plan),
+    ...trainerNumbers(plan.recipe),
     stream,
-    numbers: (texts, tuning) => withTuningPlan(numbers(texts, tuning), plan.data.task, texts.length, tuning),
+    numbers: (texts, tuning) => withTuningPlan(numbers(texts, tuning), plan.recipe.task, texts.length, tuning),
   };
   return async function* (inputs) {
     const { train, start: initial } = inputs;
@@ -156,8 +156,8 @@ export async function* trainCentralised(
     ...inputs,
     frozen: expectDefined(frozen ?? undefined, 'frozen model'),
     evaluator,
-    countsWords: plan.training.headFirst?.words === true,
-    describedLabels: plan.adapter.describedLabels,
+    countsWords: plan.recipe.headFirst?.words === true,
+    describedLabels: plan.recipe.describedLabels,
     tune: isHeadAll && !settings.isTuningAsked ? null : tune,
     onLinear,
     signal,

@@ -189,8 +189,8 @@ export class RunContext {
     const isFound = options.engine === 'auto' && computing.engine !== 'onnx' && computing.engine !== 'tfjs';
     // The arithmetic of an automatically chosen GPU is not saved, because the GPU may be gone when the run resumes. A generative task's
     // token limit is saved, because it was derived from this computer's memory.
-    const { data } = prepared.plan;
-    const length = generatesText(data) ? { maxTokens: data.maxTokens } : {};
+    const { recipe } = prepared;
+    const length = generatesText(recipe) ? { maxTokens: recipe.maxTokens } : {};
     const pooling = sentencePoolingOf(prepared.definition.head);
     const kept = {
       ...options,
@@ -405,7 +405,7 @@ export class RunContext {
     const result: RunResult = {
       kind: 'result',
       command: plan.command,
-      task: plan.data.task satisfies Task,
+      task: plan.recipe.task satisfies Task,
       ...results,
       ...(unusable && { unusable }),
       seconds: this.seconds,

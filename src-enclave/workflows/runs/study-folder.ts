@@ -16,7 +16,7 @@ import { rename } from '../../common/base/rename.ts';
 import { readInvitation, type CheckedInvitation } from '../../security/channel/invitation.ts';
 import { fileChoices, hospitalJobSchema } from '../../common/schemas/study/hospital-job.ts';
 import { epsilonSchema } from '../../common/schemas/dp/dp-plan.ts';
-import { maskModeSchema } from '../../common/schemas/results/run-events.ts';
+import { maskModeSchema } from '../../common/schemas/results/run-plan.ts';
 import {
   columnChoiceSchema,
   labelMapSchema,

@@ -30,7 +30,8 @@ import { attemptName, watchTraining } from './watch-training.ts';
 import { supports } from '../../common/schemas/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../../federation/local/site-noise.ts';
 import { withResolved } from '../../ml/recipe/stored.ts';
-import { askedFrozenLayers, type Recipe } from '../../ml/recipe/recipe.ts';
+import { askedFrozenLayers } from '../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../common/schemas/recipe.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { keptModelOf } from '../../common/schemas/results/kept-model.ts';
 import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
@@ -88,16 +89,16 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
   return async function* (inputs) {
     const { train: texts, passagesBy } = inputs;
     const { definition, executor, session, plan, recipe: planned } = context.prepared;
-    const recipe = withTuningPlan(planned, plan.data.task, texts.length, inputs.plan);
+    const recipe = withTuningPlan(planned, plan.recipe.task, texts.length, inputs.plan);
     if (recipe.epochs > planned.epochs && context.state.progress === null) {
       const message = `The linear model leaves room for improvement, so fine-tuning will run for ${recipe.epochs} epochs.`;
       yield* context.emit({ kind: 'status', message });
     }
-    const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
+    const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.recipe));
     try {
       let rows: Rows = { texts, session, passagesBy };
       const cut = askedFrozenLayers(options) ?? 0;
-      if (cut > 0 && session.states === null && supports(plan.data.task, 'split')) {
+      if (cut > 0 && session.states === null && supports(plan.recipe.task, 'split')) {
         const split = { cut, format: 'fp32', noise: 0, batchSize: options.batch } as const;
         const computed = yield* computeStates(context, cache, split, name, texts);
         const above = new ModelSession(definition, executor, computed.states);
@@ -126,15 +127,15 @@ async function* learn(
   options: TrainOptions,
 ): AsyncGenerator<RunEvent, Trained & Pick<Learned, 'isTuned'>, void> {
   const { plan, texts, initial } = context.prepared;
-  const form = linearForm(plan.data);
+  const form = linearForm(plan.recipe);
   if (form !== undefined) return { ...(yield* trainExtractor(context, form, texts.train)), isTuned: false };
   const tune = watchedTuning(context, options);
   const isTuningAsked = isTuningChosen(options) || options.patience > 0;
   const settings = tuningSettings(context, 'train', isTuningAsked);
-  if (plan.training.headFirst === undefined)
+  if (plan.recipe.headFirst === null)
     return { parameters: yield* tune({ ...texts, plan: planTuning(settings, null), start: initial }), isTuned: true };
   yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
-  if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
+  if (plan.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
   const learned = yield* trainCentralised(context, { ...texts, tune, settings });
   yield* context.emit({ kind: 'status', message: whatIsKept(context, learned) });
   return learned;

@@ -41,7 +41,7 @@ async function* trainAndTest(
   { setting, hospital, stream, limit, alreadyReportedSteps, ...rows }: Party,
 ): AsyncGenerator<RunEvent, EvaluatedRows, void> {
   const { plan, recipe, initial, texts } = context.prepared;
-  const form = linearForm(plan.data);
+  const form = linearForm(plan.recipe);
   if (form !== undefined) return await context.testOther(yield* trainExtractor(context, form, rows.train), limit);
   const name = hospital === null ? setting : `${setting} ${hospital}`;
   const toEvent = (step: TimedStep): RunEvent | null =>
@@ -50,7 +50,7 @@ async function* trainAndTest(
   const title = hospital === null ? 'Centralised model' : `Local-only model of ${hospital}`;
   const tune = localTuning(context, { name, title, stream, numbers, toEvent });
   const settings = tuningSettings(context, 'local-only', isTuningAsked);
-  if (plan.training.headFirst === undefined) {
+  if (plan.recipe.headFirst === null) {
     // If the federation keeps its last checkpoint, so do its baselines.
     const parameters = yield* tune({
       plan: planTuning(settings, null),
@@ -86,7 +86,7 @@ export async function* localOnlyBaselines(
   const { plan } = prepared;
   const { hospitals } = expectDefined(plan.federation, 'federation');
   // A local-only model repeats the steps of round 1, unless the run uses differential privacy or a linear stage.
-  const isRepeated = trainingHospitals(plan) !== null && !plan.privacy && !plan.training.headFirst;
+  const isRepeated = trainingHospitals(plan) !== null && !plan.privacy && !plan.recipe.headFirst;
   for (const [stream, [hospital, train]] of [...expectDefined(prepared.hospitals, 'hospitals')].entries()) {
     if (stream < state.results.localOnly.length) continue;
     const alreadyReportedSteps = isRepeated ? options.epochs * Trainer.stepsPerEpoch(train.length, options.batch) : 0;

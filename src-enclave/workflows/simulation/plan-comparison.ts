@@ -45,8 +45,8 @@ const paceOf = paceMeter();
 function productsOf(method: ComparedMethod, options: SimulateOptions, prepared: PreparedRun): number {
   const { plan, texts } = prepared;
   const { config, head } = prepared.definition;
-  const cut = options.method === 'split' ? (options.cut ?? defaultCut(plan.data.task, config.layers)) : 0;
-  if (linearForm(plan.data)) return 0;
+  const cut = options.method === 'split' ? (options.cut ?? defaultCut(plan.recipe.task, config.layers)) : 0;
+  if (linearForm(plan.recipe)) return 0;
   const counts = { rows: texts.train.length, windows: windowCount(texts.train) };
   const { reading, training } = expectedWork({
     ...shapeOfPlan(plan, false),
@@ -59,7 +59,7 @@ function productsOf(method: ComparedMethod, options: SimulateOptions, prepared: 
   // Together, the hospitals read about as many rows alone as they do in the federation.
   if (method === 'local') return perRow * training.most;
   const { shielded, spf } = methodOptions[method];
-  const validation = (plan.federation?.rounds ?? 0) * texts.validation.length;
+  const validation = (plan.recipe.federation?.rounds ?? 0) * texts.validation.length;
   return perRow * (reading.most + training.most + validation) * (shielded ? shieldedFactor : spf ? sparseFactor : 1);
 }
 

@@ -33,8 +33,8 @@ import { wordColumns } from '../../ml/model/adapters/word-file.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { onFrozenModel } from '../runs/evaluation/linear-comparison.ts';
 import type { Predicted } from '../../ml/training/evaluation/paired.ts';
-import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 import { expectComparable, localOnlyLimit, scoresForComparison } from './compared-run.ts';
+import { linearStageOf } from '../../common/schemas/recipe.ts';
 
 class Simulation {
   readonly #context: RunContext;
@@ -52,8 +52,8 @@ class Simulation {
   /** Unpacks the shared tensors. After a linear stage they form a complete model, with a word-count head and a decision rule. */
   #trainedOf(shared: NamedTensors): Trained {
     const { definition, plan, frozen } = this.#context.prepared;
-    const model = unpackModel(shared, wordColumns(plan.data));
-    if (linearForm(plan.data))
+    const model = unpackModel(shared, wordColumns(plan.recipe));
+    if (linearForm(plan.recipe))
       return { parameters: flatParameters(definition.layout, model.adapter), words: model.words, decision: null };
     if (frozen === null || !model.isComplete) return { parameters: flatParameters(definition.layout, shared) };
     const linear = model.linear && onFrozenModel(frozen, model.linear, this.#context);
@@ -98,7 +98,7 @@ class Simulation {
 
   #untrained(): Trained {
     const { initial: parameters, frozen, plan } = this.#context.prepared;
-    if (frozen === null || decodePlan(plan).linear === undefined) return { parameters };
+    if (frozen === null || linearStageOf(plan.recipe) === undefined) return { parameters };
     return { parameters, logits: (texts) => frozen.logitsAt(parameters, texts, this.#context) };
   }
 
@@ -149,7 +149,7 @@ class Simulation {
     )
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
-      if (!linearForm(prepared.plan.data)) yield* this.#evaluateShared(this.#untrained(), 0);
+      if (!linearForm(prepared.plan.recipe)) yield* this.#evaluateShared(this.#untrained(), 0);
       const adapter = initialTensorsOf(prepared.definition, prepared.initial, prepared.recipe);
       state.shared = { round: 0, adapter: deltasOfRun(this.#context.folder.path).attach(adapter) };
       await this.#context.journal();

@@ -26,7 +26,7 @@ import { prefersMeanPooling } from '../../ml/model/heads/published-classifier.ts
 import { writeFlowerStudy } from './flower-study.ts';
 import { givenFiles, givenTerms } from './given-adapter.ts';
 import { releaseToStudy, type StudyRelease } from './release-to-study.ts';
-import type { Recipe } from '../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../common/schemas/recipe.ts';
 import type { RecipeOptions } from '../../ml/recipe/facts.ts';
 import { resolveRecipe, type Resolved } from '../../ml/recipe/resolve.ts';
 import { responseLimitsOf } from '../../ml/recipe/response-limits.ts';

@@ -9,7 +9,7 @@ import { refusalsOf } from '../../common/options/combinations/refusals.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import type { WeightsChoice } from '../../common/options/run-options.ts';
 import { federationOptions } from '../../common/options/table.ts';
-import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../common/schemas/results/run-plan.ts';
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import type { CostRequest, StudyCost } from '../../common/schemas/study/study-cost.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';

@@ -12,10 +12,12 @@ import { adapterOptions, federationOptions } from '../../common/options/table.ts
 import {
   scheduleOfSplit,
   trainingNumberSchema,
-  type RunPlan,
+  fittedNumbersOf,
+  passesOf,
   type TrainingNumber,
-} from '../../common/schemas/results/run-events.ts';
-import { fittedNumbersOf } from '../../common/schemas/recipe.ts';
+  type Recipe,
+} from '../../common/schemas/recipe.ts';
+import type { RunPlan } from '../../common/schemas/results/run-plan.ts';
 import { likeTopicSchema, type LikeTopic } from '../../common/schemas/study/like-topics.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import {
@@ -29,8 +31,7 @@ import { taskNames } from '../../common/schemas/tasks/index.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import { minRowsInSum } from '../../common/wire/masked-steps.ts';
 import type { FederationOptions } from '../../ml/recipe/facts.ts';
-import { passesOf, type Recipe, type SharedOptions } from '../../ml/recipe/recipe.ts';
-import { recipeOfRun } from '../../ml/recipe/stored.ts';
+import type { SharedOptions } from '../../ml/recipe/recipe.ts';
 import { openNamedModel } from '../runs/run-model.ts';
 import { defaultModel, generalModel, isDistilledModel } from '../../common/options/built-in-models.ts';
 
@@ -70,7 +71,7 @@ function chosenProtections(options: SimulateOptions): StudyOptions {
 
 /** Returns the run's settings as the options of a study, apart from those that were adapted to its data. */
 export function optionsOfRun({ plan, options }: EarlierRun, explicit: Flags): StudyOptions {
-  const recipe = recipeOfRun(plan, options);
+  const { recipe } = plan;
   return {
     ...optionsOfRecipe(recipe),
     ...modeOptions(recipe, explicit),
@@ -91,7 +92,7 @@ function inheritedModel({ model }: EarlierRun['options'], explicit: Flags): stri
 /** @throws Failure option-invalid if the run cannot be the basis of a study; model-missing, model-corrupt. */
 export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: string): Promise<LikeRun> {
   const { plan, options } = run;
-  const recipe = recipeOfRun(plan, options);
+  const { recipe } = plan;
   if (plan.adapter.classifier === 'published') throw failureFor('option-invalid', 'likeRunKeptHead');
   const model = typeof explicit['model'] === 'string' ? explicit['model'] : inheritedModel(options, explicit);
   const checkpoint = await openNamedModel(storeRoot, model);
@@ -238,7 +239,7 @@ export function differencesFrom({ plan, options, recipe }: LikeRun, terms: Study
   const { describedLabels } = study;
   const isLost: Partial<Record<LikeTopic, boolean>> = {
     model: terms.model.sha256 !== plan.model.sha256,
-    start: !isDeepStrictEqual([plan.adapter.from, plan.adapter.describedLabels], [from, describedLabels]),
+    start: !isDeepStrictEqual([plan.adapter.from, plan.recipe.describedLabels], [from, describedLabels]),
     wordCounts: countsWords(recipe) !== countsWords(study),
     patience: options.command === 'train' && options.patience > 0,
     weights: options.weights !== 'stored',

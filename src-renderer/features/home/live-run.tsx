@@ -1,7 +1,7 @@
 // The live view of a run: its status line, the diagram of its hospitals and its curve. The run's page shows it.
 
 import { useDeferredValue, type ReactElement, type ReactNode } from 'react';
-import { type RunRecord, decodePlan } from '../../../src-main/contract/index.ts';
+import { type RunRecord } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
 import { go } from '../../app/places.ts';
@@ -120,7 +120,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       ) : (
         <RunStatusLine record={record} hidesAction={summary.state === 'paused' || hidesStatusAction} />
       )}
-      {now === null || !isRunning ? null : plan && decodePlan(plan).split && now.states !== null ? (
+      {now === null || !isRunning ? null : plan && plan.recipe.split && now.states !== null ? (
         <StatesLine doing="both" states={now.states} />
       ) : (
         <RunProgress now={now} />

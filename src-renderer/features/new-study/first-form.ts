@@ -10,6 +10,8 @@ import {
   sampleOfFile,
   slugOf,
   studyFormSchema,
+  modeOf,
+  readingOf,
   type DatasetCard,
   type GovernanceRecord,
   type ModelRecord,
@@ -17,7 +19,6 @@ import {
   type RunRecord,
   type StudyForm,
   type StudyTerms,
-  decodePlan,
 } from '../../../src-main/contract/index.ts';
 import { hospitalNameOf, type StudyRoles } from '../../app/study-roles.ts';
 import { fittingModel } from '../new-simulation/model-fit.ts';
@@ -51,15 +52,15 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
   const consents = records.filter((record) => record.kind === 'consent');
   const consent = consents.findLast(({ dataset }) => dataset === card?.dataset);
   const study = records.filter((record) => record.kind === 'study').find(({ id }) => id === consent?.study);
-  const task = plan?.data.task ?? card?.task ?? 'classification';
+  const task = plan?.recipe.task ?? card?.task ?? 'classification';
   const model =
     models.find(({ sha256 }) => sha256 === plan?.model.sha256)?.name ?? fittingModel(task, defaultModel(task), models);
-  const labels = plan?.data.labels ?? (card?.toLabel ?? card)?.labels ?? [];
+  const labels = plan?.recipe.labels ?? (card?.toLabel ?? card)?.labels ?? [];
   const hospital = (consent ?? consents.at(-1))?.hospital;
   const sought = finding?.description ?? '';
   const described = new Map(Object.entries((plan && descriptionsOf(plan)) ?? {}));
   const federation = plan?.federation ?? null;
-  const used = plan?.data.form ?? card?.form;
+  const used = plan?.recipe.form ?? card?.form;
   // Differential privacy does not cover a form, so the schema's version of the dataset's form replaces the one that depends on its rows.
   const form = JSON.stringify(used) === JSON.stringify(card?.form) ? (card?.declaredForm ?? used) : used;
   // A simulated server is only for public or made-up data, so it is not proposed for the user's own.
@@ -67,10 +68,11 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
   const ofRun =
     plan &&
     optionsOfRecipe({
-      ...plan.data,
-      adapter: plan.adapter.kind,
-      sparse: plan.adapter.sparse,
-      ...(federation && { split: decodePlan(plan).split, privacy: plan.privacy }),
+      task: plan.recipe.task,
+      ...readingOf(plan.recipe),
+      adapter: plan.recipe.adapter,
+      sparse: plan.recipe.sparse,
+      ...(federation && { split: plan.recipe.split, privacy: plan.privacy }),
     });
   const filled = formOfOptions({
     ...ofRun,
@@ -85,7 +87,7 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
     schema: form,
     model,
     shielded: isShielded,
-    together: plan && decodePlan(plan).mode === 'rounds' ? 'rounds' : undefined,
+    together: plan && modeOf(plan) === 'rounds' ? 'rounds' : undefined,
     simulated: !isOwnData,
   });
   return {

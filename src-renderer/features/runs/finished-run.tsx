@@ -72,7 +72,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
             adapter: words.adapter(summary, plan),
             model: plan.model.name,
             rows: format.count(rowsOf(plan)),
-            seed: String(plan.seed),
+            seed: String(plan.recipe.seed),
           }),
           ...sayScored(metrics, language),
         ].join(' · ')}

@@ -1,6 +1,6 @@
 // Formats values from a run's plan for display.
 
-import { decodePlan, type RunPlan, type RunSummary } from '../../../src-main/contract/index.ts';
+import { areEpochsOpen, linearStageOf, type RunPlan, type RunSummary } from '../../../src-main/contract/index.ts';
 import type { Format, Translate } from '../../i18n/use-texts.ts';
 
 /** Translates a partition scheme such as `iid` or `dirichlet:0.5`. */
@@ -23,10 +23,10 @@ export function describeRates(rate: number, format: Format): string {
 
 /** Describes the epochs that ran if they are known, and otherwise the planned ones. */
 export function describeEpochs(plan: RunPlan, { epochsRun }: RunSummary, t: Translate, format: Format): string {
-  const count = epochsRun ?? plan.training.epochs;
+  const count = epochsRun ?? plan.recipe.epochs;
   const values = { count, epochs: format.number(count) };
-  const { linear, areEpochsOpen } = decodePlan(plan);
+  const linear = linearStageOf(plan.recipe);
   if (epochsRun !== undefined) return t(linear ? 'runs.record.epochsRun' : 'runs.record.epochsInAll', values);
-  if (areEpochsOpen) return t('runs.record.epochsOpen');
+  if (areEpochsOpen(plan)) return t('runs.record.epochsOpen');
   return t(plan.federation === null ? 'runs.record.epochsAtMost' : 'runs.record.epochsPerRound', values);
 }

@@ -33,7 +33,7 @@ export function ResultTabs({ record, plan, metrics }: ResultTabsProps): ReactEle
         <GenerationCard metrics={metrics} tried={tried} />
       </>
     ),
-    training: isFederated && plan.data.form === undefined && (
+    training: isFederated && plan.recipe.form === undefined && (
       <>
         <div className="split wide-side">
           <AccuracyCard record={record} roundNow={null} />

@@ -56,7 +56,7 @@ export function RunHospitalsCard({ record }: { readonly record: RunRecord }): Re
       : [
           {
             id: 'share',
-            header: t('runs.hospitals.share', { label: wordOf(plan?.data.labels.at(-1) ?? '') }),
+            header: t('runs.hospitals.share', { label: wordOf(plan?.recipe.labels.at(-1) ?? '') }),
             align: 'end' as const,
             priority: 3 as const,
             cell: ({ share }: HospitalRow) => percent(share),

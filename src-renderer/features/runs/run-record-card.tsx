@@ -12,12 +12,11 @@ import {
   adapterSentence,
   clauses,
   optionClauses,
-  plannedRecipe,
+  shownRecipe,
   resultOfRun,
   sayStages,
   stageMessages,
   isGenerative,
-  decodePlan,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
@@ -29,8 +28,8 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
   const { t, format, language } = useTexts();
   const { summary } = record;
   const remarks = useRemarks(record.warnings);
-  const { mode, split } = decodePlan(plan);
-  const together = mode === 'steps' ? 'steps' : 'rounds';
+  const { federation, split } = plan.recipe;
+  const together = federation?.mode === 'steps' ? 'steps' : 'rounds';
   const items: KeyValueList = [
     { term: t('common.run'), value: summary.id, isMono: true },
     summary.kind === 'simulate' && {
@@ -39,14 +38,14 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
       value: t('runs.record.simulatedValue'),
     },
     { term: t('runs.record.network'), value: t('runs.record.networkValue') },
-    plan.federation !== null && {
+    federation !== null && {
       term: t('runs.record.aggregation'),
       value:
         split === undefined
-          ? together === 'steps' && !isSecure(plan.federation.aggregation)
+          ? together === 'steps' && !isSecure(federation.aggregation)
             ? t('runs.record.aggregationSteps')
             : t('runs.record.aggregationValue', {
-                how: renderMessage(aggregationClauses(plan.federation.aggregation, together), language),
+                how: renderMessage(aggregationClauses(federation.aggregation, together), language),
               })
           : t('method.combinedSplit', { layers: format.count(split.cut) }),
     },
@@ -126,18 +125,18 @@ function usePlanItems(plan: RunPlan): KeyValueList {
 
 function useTrainingItems(plan: RunPlan, { summary }: RunRecord): KeyValueList {
   const { t, format, language } = useTexts();
-  const recipe = plannedRecipe(plan);
+  const recipe = shownRecipe(plan);
   const saidApart = {
     batch: null,
     learningRate: null,
     seed: null,
-    ...(isGenerative(plan.data.task) && { headLearningRate: null }),
+    ...(isGenerative(plan.recipe.task) && { headLearningRate: null }),
   };
   const withOptions = (group: 'adapter' | 'training', said: string): string =>
     renderMessage(clauses(said, optionClauses(group, { ...recipe, ...saidApart })), language);
-  const { adapter, training, data, federation, seed } = plan;
+  const { adapter, data, federation } = plan;
   // The linear extractor has no adapter and takes no training steps.
-  const isTuned = data.form === undefined || adapter.kind !== 'head';
+  const isTuned = recipe.form === undefined || recipe.adapter !== 'head';
   const stages = sayStages(resultOfRun(plan, summary), language);
   return [
     stages.length > 0 && { term: stageMessages[language].title, value: stages.join(' ') },
@@ -163,17 +162,17 @@ function useTrainingItems(plan: RunPlan, { summary }: RunRecord): KeyValueList {
         // DP-SGD samples patients at random instead of using the batch size.
         t(plan.privacy ? 'runs.record.sampledValue' : 'runs.record.trainingValue', {
           epochs: describeEpochs(plan, summary, t, format),
-          batch: format.count(training.batchSize),
-          rate: describeRates(training.learningRate, format),
+          batch: format.count(recipe.batch),
+          rate: describeRates(recipe.learningRate, format),
         }),
       ),
     },
-    { term: t('runs.record.seed'), meaning: t('runs.meaning.seed'), value: String(seed), isMono: true },
+    { term: t('runs.record.seed'), meaning: t('runs.meaning.seed'), value: String(recipe.seed), isMono: true },
     data.truncated > 0 && {
       term: t('runs.record.truncated'),
       value: t('runs.record.truncatedValue', {
         count: data.truncated,
-        tokens: format.count(data.maxTokens),
+        tokens: format.count(recipe.maxTokens),
         rows: format.count(rowsOf(plan)),
       }),
     },

@@ -10,7 +10,7 @@ import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse
 import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import type { Option } from '../../../src-enclave/common/options/option.ts';
 import { adapterOptions, trainingOptions } from '../../../src-enclave/common/options/table.ts';
-import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { renderReport } from '../../../src-enclave/reports/run/render-report.ts';
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';

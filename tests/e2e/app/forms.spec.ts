@@ -266,8 +266,7 @@ test(
         const form = { fields: [{ decimals: 2 }, { type: 'category' }, { type: 'text' }] };
         expect(plan).toMatchObject({
           privacy: { epsilon: 8 },
-          adapter: { kind: 'lora' },
-          data: { extractor: 'generative', form },
+          recipe: { adapter: 'lora', extractor: 'generative', form },
         });
         await press(app, 'Use this model');
         await press(app, 'Start review');

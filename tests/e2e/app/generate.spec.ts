@@ -129,7 +129,7 @@ test('a chat file leads to an exported model that gives the app’s responses', 
     const id = await startRun(app);
     await untilState(app, id, 'finished');
     const { plan, losses } = await api.runs.get({ id });
-    expect(plan?.training).toMatchObject({ epochs: 12, learningRate: 0.02 });
+    expect(plan?.recipe).toMatchObject({ epochs: 12, learningRate: 0.02 });
     expect(losses?.points.filter(({ validation }) => validation !== null)).toHaveLength(12);
 
     await press(app, 'Use this model');

@@ -90,7 +90,7 @@ test('a response is corrected, and a chat model is trained on it and exported', 
     const id = (await api.runs.list())[0]?.id ?? '';
     await untilState(app, id, 'finished');
     expect((await api.runs.get({ id })).plan).toMatchObject({
-      training: { epochs: 2 },
+      recipe: { epochs: 2 },
       data: { fields: { dataset: 'notes@2' } },
     });
     await press(app, 'View result');

@@ -6,6 +6,7 @@ import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/pa
 import { planIn, simulateEvents } from '../../support/run-events.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
+import { changedPlan } from '../../support/federation/changed-terms.ts';
 
 const text: EncodedText = { ids: new Int32Array(4), typeIds: new Int32Array(4), target: { kind: 'class', label: 0 } };
 
@@ -39,12 +40,7 @@ it('uses the defaults of train after a linear stage, whatever the study’s leng
 
 it('a synchronous simulation without a linear stage trains 96 rows for 16 epochs', () => {
   const options = parseSimulateOptions({ together: 'steps' }, { cores: 1, storeRoot: 'store' });
-  const { federation, training, ...plan } = planIn(simulateEvents());
-  const { numbers } = numbersInSimulation(options, {
-    ...plan,
-    federation: federation && { ...federation, together: 'steps' },
-    training: { ...training, headFirst: undefined },
-  });
+  const { numbers } = numbersInSimulation(options, changedPlan(planIn(simulateEvents()), {}, { steps: {} }));
   expect(
     numbers(
       Array.from({ length: 96 }, () => text),
@@ -55,13 +51,10 @@ it('a synchronous simulation without a linear stage trains 96 rows for 16 epochs
 
 it('lowers the learning rates of a simulation’s baselines by the same factor as the federation’s', () => {
   const options = parseSimulateOptions({ together: 'steps' }, { cores: 1, storeRoot: 'store' });
-  const { federation, training, ...plan } = planIn(simulateEvents());
+  const planWith = (rateFactor?: number) =>
+    changedPlan(planIn(simulateEvents()), { tuningPolicy: 5, rateFactor }, { steps: {} });
   const numbersWith = (rateFactor?: number) =>
-    numbersInSimulation(options, {
-      ...plan,
-      federation: federation && { ...federation, together: 'steps' },
-      training: { ...training, headFirst: undefined, tuningPolicy: 5, rateFactor },
-    }).numbers([text], planTuning({ mode: 'local-only' }, null));
+    numbersInSimulation(options, planWith(rateFactor)).numbers([text], planTuning({ mode: 'local-only' }, null));
   const usual = numbersWith();
   expect(numbersWith(0.25)).toEqual({
     ...usual,

@@ -125,7 +125,7 @@ it('creates a study from the form, and runs its server whenever the app is open'
 it('passes the recipe of a simulation on to a study, except for what the form changes', async () => {
   const home = temporaryFolder();
   const flags = { hospitals: '3', maxTokens: '16', rank: '2', frozenLayers: '5', out: join(home, 'runs', 'earlier') };
-  const { training } = await planRun('simulate', flags, join(home, 'models'));
+  const { recipe } = await planRun('simulate', flags, join(home, 'models'));
   const { api } = await openApp(home);
   const labels = ['false', 'true'].map((name) => ({ name, meaning: '' }));
   const form = studyForm({
@@ -136,7 +136,7 @@ it('passes the recipe of a simulation on to a study, except for what the form ch
     serving: 'simulated',
   });
   expect(await api.office.draft(form)).toMatchObject({
-    terms: { recipe: { rank: 2, frozenLayers: 5, learningRate: training.learningRate, whole: true } },
+    terms: { recipe: { rank: 2, frozenLayers: 5, learningRate: recipe.learningRate, whole: true } },
     differences: ['reading', 'wordCounts'],
   });
 });

@@ -10,7 +10,7 @@ import { steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
 import { termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
-import { passesOf } from '../../../src-enclave/ml/recipe/recipe.ts';
+import { passesOf } from '../../../src-enclave/common/schemas/recipe.ts';
 import { scheduledNumbers } from '../../../src-enclave/ml/recipe/split.ts';
 import { withModelTargets } from '../../../src-enclave/ml/recipe/model-targets.ts';
 import { studyRecipeSchema } from '../../../src-enclave/common/schemas/study/stored-terms.ts';

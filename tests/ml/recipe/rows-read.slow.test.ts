@@ -4,7 +4,6 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { decodePlan } from '../../../src-enclave/common/schemas/results/decode-plan.ts';
 import { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
 import { readRunPlan } from '../../../src-enclave/workflows/runs/folder/run-folder.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
@@ -13,6 +12,8 @@ import { wordsOf } from '../../support/command-words.ts';
 import { removeFolder } from '../../support/temporary-folder.ts';
 import { RunHistory } from '../../../src-enclave/reports/run-history.ts';
 import { sumOf } from '../../../src-enclave/common/base/sums.ts';
+import { passesOf } from '../../../src-enclave/common/schemas/recipe.ts';
+import { modeOf } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-test-'));
 beforeAll(() => writeEveryTask(folder));
@@ -67,14 +68,14 @@ async function rowsReadBy(line: string) {
 
 it.each(cases)('%s reads the planned rows, and reports them', async (line) => {
   const { plan, read, reported } = await rowsReadBy(line);
-  const { mode, totalEpochs } = decodePlan(plan);
+  const [mode, totalEpochs] = [modeOf(plan), passesOf(plan.recipe)];
   // The local-only models together, and the centralised one, each read as much as the federation.
   const rows = read.length / (plan.federation?.compare ? 3 : 1);
   expect(reported.epochsRun).toBeCloseTo(rows / plan.data.train, 1);
   const surplus = rows - totalEpochs * plan.data.train;
   expect(surplus).toBeGreaterThanOrEqual(0);
   // Each synchronous round is rounded up to a whole step.
-  expect(surplus).toBeLessThan(mode === 'steps' ? (plan.federation?.rounds ?? 1) * plan.training.batchSize : 1);
+  expect(surplus).toBeLessThan(mode === 'steps' ? (plan.recipe.federation?.rounds ?? 1) * plan.recipe.batch : 1);
   expect(new Set(read).size).toBe(plan.data.train);
 });
 
@@ -86,7 +87,7 @@ it.each([0, 4])('reports that a very small hospital was read more often (task %i
   const times = [...new Set(read)].map((text) => read.filter((other) => other === text).length);
   const ofSmallest = times.toSorted((left, right) => right - left).slice(0, smallest);
   expect(reported.epochsRun).toBeCloseTo(read.length / plan.data.train, 1);
-  expect(reported.maxEpochsRun).toBeGreaterThan(decodePlan(plan).totalEpochs + 1);
+  expect(reported.maxEpochsRun).toBeGreaterThan(passesOf(plan.recipe) + 1);
   expect(reported.maxEpochsRun).toBeCloseTo(sumOf(ofSmallest) / smallest, 1);
 });
 

@@ -9,9 +9,9 @@ import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import type { GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
-import { planSchema, type RunPlan } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema, type RunPlan } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
-import { passesOf, type Recipe } from '../../../src-enclave/ml/recipe/recipe.ts';
+import { passesOf, type Recipe } from '../../../src-enclave/common/schemas/recipe.ts';
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { train } from '../../../src-enclave/workflows/runs/train.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
@@ -140,7 +140,7 @@ it('plans the head’s steps of the built-in model as a study does, also in 8-bi
     machine().storeRoot,
   );
   const { recipe } = (await planStudy({ ...office, simulated: true, ...flags }, machine())).choices;
-  expect(plan.federation?.headSteps).toEqual(expectDefined(recipe.federation?.steps?.head, 'head steps'));
+  expect(plan.recipe.federation?.steps?.head).toEqual(expectDefined(recipe.federation?.steps?.head, 'head steps'));
 });
 
 describe('study --like', () => {
@@ -155,14 +155,14 @@ describe('study --like', () => {
   ])('takes everything from a simulation with %j', async (flags) => {
     const folder = await runFolder('simulate', 'short.csv', flags);
     const { terms, differences } = await studyLike(folder);
-    const { training: planned } = planSchema.parse(JSON.parse(readFileSync(join(folder, 'plan.json'), 'utf8')));
+    const { recipe: planned } = planSchema.parse(JSON.parse(readFileSync(join(folder, 'plan.json'), 'utf8')));
     expect(differences).toEqual([]);
     expect(terms.recipe).toMatchObject({
       labels: ['no', 'yes'],
-      batch: planned.batchSize,
+      batch: planned.batch,
       learningRate: planned.learningRate,
     });
-    expect(terms.recipe.frozenLayers).toBe(planned.cut);
+    expect(terms.recipe.frozenLayers).toBe(planned.frozenLayers);
   });
 
   it('lets flags override the run, and reports each difference', async () => {

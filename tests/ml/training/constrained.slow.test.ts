@@ -8,7 +8,7 @@ import { openCheckpoint, type Checkpoint } from '../../../src-enclave/ml/model/c
 import { ModelDefinition, type AdapterConfig } from '../../../src-enclave/ml/model/model-definition.ts';
 import { tokenizerFromJson } from '../../../src-enclave/ml/model/tokenizer/load.ts';
 import { weightSource } from '../../../src-enclave/ml/model/weights/weight-source.ts';
-import type { Arithmetic } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import {
   chooseOptions,
   type Choice,

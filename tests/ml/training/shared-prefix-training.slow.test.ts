@@ -1,7 +1,7 @@
 // A batch computes the tokens with which its texts begin, such as a system prompt, only once, and gets the same results.
 
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { Arithmetic } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { cpuExecutor } from '../../../src-enclave/ml/engine/processor-executor.ts';
 import {
   ModelDefinition,

@@ -55,7 +55,7 @@ it('enables the thinking prompt in a simulation whose rows contain reasoning', a
   const { folder, run } = await setUp(true);
   const how = '--model tiny --hospitals 2 --rounds 1 --epochs 1 --answers 0 --out one';
   resultOf(await run(`simulate --task chat --data ${chatFixture('thinking.jsonl')} ${how}`));
-  expect(JSON.parse(readFileSync(join(folder, 'one/plan.json'), 'utf8'))).toMatchObject({ data: { thinking: true } });
+  expect(JSON.parse(readFileSync(join(folder, 'one/plan.json'), 'utf8'))).toMatchObject({ recipe: { thinking: true } });
 });
 
 it('starts the response of a model that was trained on reasoning with <think>', async () => {

@@ -47,7 +47,7 @@ it('estimates first, resumes where it stopped, and runs only what is missing', a
   const { folder, compare } = await workplace();
   const stopped = await compare(
     `${classifier} --out all`,
-    (event) => event.kind === 'started' && event.plan.federation?.split !== undefined,
+    (event) => event.kind === 'started' && event.plan.recipe.split !== undefined,
   );
   expect(stopped.printed[0]?.kind).toBe('estimate');
   expect(stopped.last).toMatchObject({ exitCode: 130, message: expect.stringContaining('compare --resume all') });

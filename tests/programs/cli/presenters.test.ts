@@ -6,7 +6,7 @@ import { describeEvent, describeMetrics } from '../../../src-enclave/programs/cl
 import { createPresenter } from '../../../src-enclave/programs/cli/train/presenter.ts';
 import { createReadingLine } from '../../../src-enclave/programs/cli/train/reading-line.ts';
 import { createRunProgress } from '../../../src-enclave/programs/cli/train/run-progress.ts';
-import type { RunPlan } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { fakeContext } from './support/fake-context.ts';
 import {
   evaluationEvent,
@@ -18,6 +18,7 @@ import {
   stepEvent,
 } from './support/sample-events.ts';
 import { demoWording, isBareDemo } from '../../../src-enclave/programs/cli/train/demo-wording.ts';
+import { changedPlan } from '../../support/federation/changed-terms.ts';
 
 describe('progress', () => {
   it('uses the step counts that hospitals reported, and estimates the others from the plan', () => {
@@ -37,7 +38,7 @@ describe('progress', () => {
 
   it('expects local-only models after a linear stage to be as long as the first', () => {
     const progress = createRunProgress(() => 0);
-    const plan = { ...samplePlan, training: { ...samplePlan.training, headFirst: { words: true } } };
+    const plan = changedPlan(samplePlan, { headFirst: { words: true } });
     progress.observe({ kind: 'started', startedAt: '', resumed: false, plan });
     const [north = 0, south = 0] = plan.federation?.hospitals.map(({ examples }) => examples) ?? [];
     expect(progress.observe(stepEvent({ setting: 'localOnly', step: 1, steps: north }))?.total).toBe(north + south);
@@ -45,9 +46,7 @@ describe('progress', () => {
 
   it('counts a synchronous step once for all hospitals', () => {
     const progress = createRunProgress(() => 0);
-    const { federation } = samplePlan;
-    if (federation === null) throw new TypeError('the sample is of a federation');
-    const plan: RunPlan = { ...samplePlan, federation: { ...federation, together: 'steps' } };
+    const plan: RunPlan = changedPlan(samplePlan, {}, { steps: {} });
     progress.observe({ kind: 'started', startedAt: '2026-01-14T09:30:00Z', resumed: false, plan });
     expect(progress.observe(stepEvent({ step: 2, steps: 32 }))).toMatchObject({ done: 2, total: 32 });
     expect(progress.observe(stepEvent({ hospital: 'south', step: 1, steps: 32 }))).toMatchObject({
@@ -74,7 +73,12 @@ describe('progress', () => {
   it('measures the rate from the observed steps only, so that a resumed run does not look fast', () => {
     const clock = { ms: 0 };
     const progress = createRunProgress(() => clock.ms);
-    progress.observe({ kind: 'started', startedAt: '', resumed: true, plan: { ...samplePlan, federation: null } });
+    progress.observe({
+      kind: 'started',
+      startedAt: '',
+      resumed: true,
+      plan: changedPlan(samplePlan, { federation: null }),
+    });
     const training = { setting: 'train', hospital: null, steps: 100 } as const;
     expect(progress.observe(stepEvent({ ...training, step: 51 }))).toMatchObject({
       stepsPerSecond: null,
@@ -171,8 +175,8 @@ describe('plain lines', () => {
     [6400, 0, '2 epochs'],
     [30_000, 0, '1 epoch'],
   ])('announce the longest fine-tuning for %i letters and %i validation letters', (train, validation, length) => {
-    const training = { ...samplePlan.training, batchSize: 16, headFirst: { words: true, canExtend: true } } as const;
-    const plan = { ...samplePlan, training, data: { ...samplePlan.data, train, validation }, federation: null };
+    const central = changedPlan(samplePlan, { headFirst: { words: true, canExtend: true }, federation: null });
+    const plan = { ...central, data: { ...samplePlan.data, train, validation } };
     expect(describeEvent({ kind: 'started', startedAt: '', resumed: false, plan })).toContain(`up to ${length} of`);
   });
 
@@ -180,12 +184,12 @@ describe('plain lines', () => {
     const describePlan = (changes: Partial<typeof samplePlan>) =>
       describeEvent({ kind: 'started', startedAt: '', resumed: false, plan: { ...samplePlan, ...changes } });
     expect(describePlan({})).toContain('LoRA rank 8 on query, value');
-    expect(describePlan({ adapter: { ...samplePlan.adapter, kind: 'prefix', virtualTokens: 16 } })).toContain(
+    expect(describePlan(changedPlan(samplePlan, { adapter: 'prefix' }))).toContain(
       'P-tuning v2 with 16 virtual tokens',
     );
-    expect(describePlan({ adapter: { ...samplePlan.adapter, kind: 'head' } })).toContain('Classification head');
-    expect(describePlan({ adapter: { ...samplePlan.adapter, dora: true } })).toContain('DoRA rank 8 on query, value');
-    expect(describePlan({ federation: null })).toContain('Plan     1 epoch, seed 417');
+    expect(describePlan(changedPlan(samplePlan, { adapter: 'head' }))).toContain('Classification head');
+    expect(describePlan(changedPlan(samplePlan, { dora: true }))).toContain('DoRA rank 8 on query, value');
+    expect(describePlan(changedPlan(samplePlan, { federation: null }))).toContain('Plan     1 epoch, seed 417');
     expect(describePlan({})).toContain('127 examples are truncated to 128 tokens');
   });
 });

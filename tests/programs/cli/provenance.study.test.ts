@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { productVersion } from '../../../src-enclave/common/base/assets.ts';
 import { unpackFiles } from '../../../src-enclave/federation/counts/model-files.ts';
 import { floatTensors, readSafetensorsFile } from '../../../src-enclave/ml/model/weights/safetensors-file.ts';
-import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { certificateOf } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { storedAdapterHash } from '../../../src-enclave/workflows/runs/provenance/read-lineage.ts';
 import { openSite, wardColumns, wardRows } from '../../support/provenance-site.ts';

@@ -6,7 +6,8 @@ import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/pa
 import { writeUnusableMark } from '../../../src-enclave/ml/model/adapters/unusable-mark.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';
-import { planSchema, type RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { pairFlags, writeSmallData } from '../../support/cli-data.ts';
 import { runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf, runCli } from '../../support/cli-process.ts';

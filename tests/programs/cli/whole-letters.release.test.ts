@@ -4,7 +4,8 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readSafetensorsFile, floatTensors } from '../../../src-enclave/ml/model/weights/safetensors-file.ts';
-import { planSchema, type RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { adapterDigest } from '../../support/cli-runs.ts';
@@ -34,7 +35,7 @@ describe('train', () => {
     const { folder, run, planOf } = await place(64, 'built-in');
     const { test } = resultOf(await run('train', '--out run'));
     expect(test).toMatchObject({ auroc: 1, finding: { cases: 4, falseAlarms: 0 } });
-    expect(planOf('run')).toMatchObject({ data: { truncated: 0, whole: true }, training: { epochs: 1 } });
+    expect(planOf('run')).toMatchObject({ data: { truncated: 0 }, recipe: { whole: true, epochs: 1 } });
     const tensors = floatTensors(readSafetensorsFile(join(folder, 'run/adapter/adapter_model.safetensors')));
     // A trained layer has its own 8 ranks and the distillation's 16.
     expect([...tensors].filter(([name, { shape }]) => name.includes('lora_A') && shape[0] === 24)).toHaveLength(12);
@@ -101,7 +102,7 @@ describe('simulate', () => {
     const { federated } = resultOf(
       await run('simulate', '--hospitals 3 --partition dirichlet:0.2 --no-local --out run'),
     );
-    expect(planOf('run').federation).toMatchObject({ together: 'steps', headSteps: { steps: 60 } });
+    expect(planOf('run').recipe.federation).toMatchObject({ mode: 'steps', steps: { head: { steps: 60 } } });
     expect(federated?.auroc).toBe(1);
   });
 
@@ -128,7 +129,7 @@ describe('simulate', () => {
   ])('reads whole letters with %s', async (flags) => {
     const { run, planOf } = await place(40, 'tiny');
     const { federated } = resultOf(await run('simulate', `${flags} --hospitals 2 --no-local --out run`));
-    expect(planOf('run').data).toMatchObject({ truncated: 0, window: 128 });
+    expect(planOf('run')).toMatchObject({ data: { truncated: 0 }, recipe: { window: 128 } });
     expect(resultOf(await run('evaluate', '--adapter run')).test?.loss).toBeCloseTo(federated?.loss ?? 0, 1);
   });
 });

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
-import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { termsSchema } from '../../../src-enclave/common/schemas/study/study.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
@@ -35,7 +35,10 @@ const letter = (sentences: number, finding: string): string =>
 let folder = '';
 const data = (file: string) => `--data ${file} --task generation --text letter --answer summary --threads 1`.split(' ');
 const briefly = '--model tiny --epochs 1 --split 60/20/20'.split(' ');
-const planOf = (run: string) => planSchema.parse(JSON.parse(readFileSync(join(folder, run, 'plan.json'), 'utf8'))).data;
+function planOf(run: string) {
+  const { recipe, data } = planSchema.parse(JSON.parse(readFileSync(join(folder, run, 'plan.json'), 'utf8')));
+  return { ...recipe, ...data };
+}
 
 function writeLetters(file: string, sentences: number): void {
   const rows = Array.from({ length: 8 }, (_, row) =>

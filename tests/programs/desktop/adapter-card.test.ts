@@ -6,13 +6,14 @@ import type { Metrics } from '../../../src-enclave/common/schemas/results/run-ev
 import { summary } from '../../renderer/records.ts';
 import { cardOf, training } from '../../support/model-cards.ts';
 import { planIn, simulateEvents } from '../../support/run-events.ts';
+import { changedPlan, type RecipeChange } from '../../support/federation/changed-terms.ts';
 
 const plan = planIn(simulateEvents());
-const card = (metrics: Metrics, together: { readonly together?: 'steps' } = {}): string =>
+const card = (metrics: Metrics, change: RecipeChange = {}): string =>
   cardOf(
     runCardContent({
       summary: summary({ state: 'finished' }),
-      plan: { ...plan, federation: plan.federation && { ...plan.federation, ...together } },
+      plan: changedPlan(plan, {}, change),
       round: 3,
       metrics,
     }),
@@ -30,7 +31,7 @@ it('emphasises the verdict unless enough test rows show that it learned somethin
 it('names the aggregation method', () => {
   const metrics = { examples: 200, loss: 0.5, accuracy: 0.9, commonest: 0.6 };
   expect(card(metrics)).toContain('- Aggregation: FedAvg, weighted by number of examples\n');
-  expect(card(metrics, { together: 'steps' })).toContain('- Aggregation: synchronous training (FedSGD)');
+  expect(card(metrics, { steps: {} })).toContain('- Aggregation: synchronous training (FedSGD)');
 });
 
 it('gives no result, hash or count of rows for a run with differential privacy', () => {

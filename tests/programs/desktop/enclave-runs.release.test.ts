@@ -187,7 +187,7 @@ describe('a run', () => {
     await untilState(enclave, calm.id, 'finished', 'failed');
     const { summary, plan } = await enclave.client.runs.get(calm);
     expect(summary).toMatchObject({ state: 'finished', method: 'split', roundsDone: 3 });
-    expect(plan?.federation?.split?.cut).toBe(1);
+    expect(plan?.recipe.split?.cut).toBe(1);
     const { id } = await enclave.client.runs.start(split);
     await untilRound(enclave, id, 1);
     await enclave.client.runs.stop({ id });

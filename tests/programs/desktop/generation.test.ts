@@ -13,6 +13,7 @@ import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predi
 import { trainEvents } from '../../support/run-events.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
+import { changedPlan } from '../../support/federation/changed-terms.ts';
 
 async function openTiny() {
   const storeRoot = temporaryFolder();
@@ -78,9 +79,7 @@ it('finds too little memory before the run, and recognises the run’s own refus
 
 it('draws the same loss curves after a run has resumed and repeated steps', () => {
   const events = trainEvents().map((event): RunEvent =>
-    event.kind === 'started'
-      ? { ...event, plan: { ...event.plan, data: { ...event.plan.data, task: 'chat' } } }
-      : event,
+    event.kind === 'started' ? { ...event, plan: changedPlan(event.plan, { task: 'chat' }) } : event,
   );
   const curveOf = (some: readonly RunEvent[]) => {
     const curve = new LossCurve();

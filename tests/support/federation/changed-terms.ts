@@ -1,6 +1,7 @@
-// Changes a study's recipe or terms for a test, without spelling out where each setting is nested.
+// Changes a recipe, a study's terms or a run's plan for a test, without spelling out where each setting is nested.
 
-import type { FederationRecipe } from '../../../src-enclave/common/schemas/recipe.ts';
+import type { FederationRecipe, Recipe } from '../../../src-enclave/common/schemas/recipe.ts';
+import type { RunPlan } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import type { StudyRecipe, StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { minRowsPerHospital } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
 
@@ -44,4 +45,11 @@ export function changedTerms({ stepping: given, ...terms }: StudyTerms, change: 
   const { leastRows = minRowsPerHospital, rates = {}, startSeconds, savings } = steps ?? given ?? {};
   const stepping = { leastRows, rates, ...(startSeconds && { startSeconds }), ...(savings && { savings }) };
   return { ...terms, ...(recipe.federation.steps && { stepping }), ...fields, recipe };
+}
+
+/** @param ofSimulation Applies only if the run has hospitals. */
+export function changedPlan(plan: RunPlan, change: Partial<Recipe>, ofSimulation: RecipeChange = {}): RunPlan {
+  const { federation, ...recipe } = { ...plan.recipe, ...change };
+  if (federation === null) return { ...plan, recipe: { ...recipe, federation }, federation };
+  return { ...plan, recipe: changedRecipe({ ...recipe, federation }, ofSimulation) };
 }

@@ -22,6 +22,7 @@ import { labelledRun } from '../tried-models.ts';
 import type { FineTuning } from '../../../src-enclave/common/schemas/results/kept-model.ts';
 import { linearComparison } from '../../../src-enclave/workflows/runs/evaluation/linear-comparison.ts';
 import { comparisonId } from './comparison-double.ts';
+import { changedPlan } from '../federation/changed-terms.ts';
 
 const labels = ['no', 'yes'];
 const id = '2026-11-27-0928-3f2a';
@@ -126,8 +127,7 @@ function writingEvents(): readonly RunEvent[] {
   const ofRound = { examples: 60, loss: 0.47, perplexity: 1.6 };
   const federated = { ...ofRound, besideUntrained, ...writtenMetrics(rows, before) };
   return simulateEvents({ dataName: 'chats.jsonl', stepsPerRound: 8 }).flatMap((event): RunEvent[] => {
-    if (event.kind === 'started')
-      return [{ ...event, plan: { ...event.plan, data: { ...event.plan.data, task: 'chat', labels: [] } } }];
+    if (event.kind === 'started') return [{ ...event, plan: changedPlan(event.plan, { task: 'chat', labels: [] }) }];
     if (event.kind === 'result')
       return [{ ...event, task: 'chat', federated, localOnly: undefined, centralised: undefined }];
     if (event.kind !== 'evaluation') return [event];
@@ -158,7 +158,7 @@ function labelSetEvents(): readonly RunEvent[] {
   };
   return simulateEvents({ dataName: 'notes.csv', stepsPerRound: 8, testRows: 300 }).map((event): RunEvent => {
     if (event.kind === 'started')
-      return { ...event, plan: { ...event.plan, data: { ...event.plan.data, task: 'multi-label', labels: codes } } };
+      return { ...event, plan: changedPlan(event.plan, { task: 'multi-label', labels: codes }) };
     if (event.kind === 'result')
       return { ...event, task: 'multi-label', federated, localOnly: meanMetrics([alone]), centralised: undefined };
     if (event.kind !== 'evaluation') return event;

@@ -163,7 +163,7 @@ export function sentencesOfPage(
   { nowMs, version }: { readonly nowMs: number; readonly version: string },
 ): readonly string[] {
   if (plan === null) throw new TypeError('a run without a plan has no page');
-  const { data, adapter, model, seed } = plan;
+  const { data, adapter, model, recipe } = plan;
   const [used] = certificate.notUndone;
   return [
     `Training finished on ${longDayOf(summary.finishedAtMs ?? 0)}. Generated on ${longDayOf(nowMs)} by Cloister ${version} from the training logs.`,
@@ -171,11 +171,11 @@ export function sentencesOfPage(
     `${data.name}: ${count(data.train)} rows in the training set, ${count(data.validation)} in the validation set and ${count(data.test)} in the test set. The test set was not used for training.`,
     `${(certificate.people ?? certificate.rows) < 5 ? 'Rows of fewer than 5 patients' : several(certificate.rows, 'row')} withdrawn on ${longDayOf(certificate.atMs)} (certificate ${certificate.id}). The rows were used in rounds ${used?.firstRound} to ${used?.lastRound}. The withdrawal does not undo that training.`,
     `${model.name} ${model.sha256}`,
-    `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} trained parameters; the base model is unchanged`,
+    `LoRA rank ${recipe.rank}, ${count(adapter.trainableParameters)} trained parameters; the base model is unchanged`,
     'Data, SHA-256',
     data.sha256,
-    `${data.maxTokens} tokens; longer texts are truncated`,
-    `seed ${seed}`,
+    `${recipe.maxTokens} tokens; longer texts are truncated`,
+    `seed ${recipe.seed}`,
     `Cloister ${version}`,
   ];
 }

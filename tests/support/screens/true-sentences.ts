@@ -113,7 +113,7 @@ export function sentencesOfRun({
   warnings,
 }: RunRecord): readonly string[] {
   if (plan === null) throw new TypeError('a run without a plan says little');
-  const { data, training, adapter, federation } = plan;
+  const { data, recipe, adapter, federation } = plan;
   const rows = data.train + data.validation + data.test;
   const name = `Medical question pairs, ${moment(summary.createdAtMs)}`;
   const exchanged = bytes(roundRows.reduce((sum, { bytesUp, bytesDown }) => sum + bytesUp + bytesDown, 0));
@@ -128,8 +128,8 @@ export function sentencesOfRun({
     `Select ${name}`,
     `Medical question pairs, finished ${moment(summary.finishedAtMs ?? 0)}`,
     `Finished ${moment(summary.finishedAtMs ?? 0)}`,
-    `Federated · LoRA rank ${adapter.rank} on ${plan.model.name} · ${count(rows)} rows · seed ${plan.seed}`,
-    `Federated · LoRA rank ${adapter.rank}`,
+    `Federated · LoRA rank ${recipe.rank} on ${plan.model.name} · ${count(rows)} rows · seed ${plan.recipe.seed}`,
+    `Federated · LoRA rank ${recipe.rank}`,
     ...(shared === null ? [] : [summary.localOnly, ...alone].flatMap((own) => sentencesOfResult(shared, own))),
     ...(shared === null ? [] : sentencesOfResult(shared, null)),
     ...[summary.localOnly, summary.centralised].flatMap((metrics) => (metrics === null ? [] : [ofRows(metrics)])),
@@ -153,11 +153,11 @@ export function sentencesOfRun({
     ...sentencesOfMistakes(confusion),
     ...sentencesOfFinding(confusion, shared),
     `${data.train} training, ${data.validation} validation, ${data.test} test`,
-    `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} trainable parameters; Alpha ${adapter.alpha}; Dropout ${100 * (adapter.dropout ?? 0)}%; Target layers ${adapter.targets?.join(', ')}`,
+    `LoRA rank ${recipe.rank}, ${count(adapter.trainableParameters)} trainable parameters; Alpha ${recipe.alpha}; Dropout ${100 * recipe.dropout}%; Target layers ${adapter.modules.join(', ')}`,
     `different (Dirichlet, α ${federation?.partition.split(':')[1]})`,
-    `${summary.epochsRun === undefined ? `${training.epochs} epoch per round` : `${roundRows.length * training.epochs} epochs in total`}, batch size ${training.batchSize}, learning rate ${training.learningRate}; Head learning rate ${training.headLearningRate}; Warm-up 0%; Weight decay ${training.weightDecay}`,
-    String(plan.seed),
-    `${data.truncated} of the texts exceeded ${data.maxTokens} tokens and lost their end`,
+    `${summary.epochsRun === undefined ? `${recipe.epochs} epoch per round` : `${roundRows.length * recipe.epochs} epochs in total`}, batch size ${recipe.batch}, learning rate ${recipe.learningRate}; Head learning rate ${recipe.headLearningRate}; Warm-up 0%; Weight decay ${recipe.weightDecay}`,
+    String(plan.recipe.seed),
+    `${data.truncated} of the texts exceeded ${recipe.maxTokens} tokens and lost their end`,
     `Cloister ${environment?.['cloister']}, Node ${environment?.['node']}, ${environment?.['engine']}`,
     `${environment?.['machine']}, ${environment?.['cores']} cores, ${environment?.['platform']}`,
     bytes(peakMemoryBytes ?? 0),

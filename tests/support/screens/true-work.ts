@@ -35,7 +35,7 @@ export function sentencesOfWork(
   const expected = ((nowMs - started) / 1000) * (now.hospitals.length / done);
   const isOnTime = expected <= 1.2 * Math.max(...roundRows.map((row) => row.seconds));
   return [
-    `R${place} · Federated · LoRA rank ${plan.adapter.rank} on ${plan.model.name} · ${count(rows)} rows · started ${clock(summary.createdAtMs).slice(0, 5)}`,
+    `R${place} · Federated · LoRA rank ${plan.recipe.rank} on ${plan.model.name} · ${count(rows)} rows · started ${clock(summary.createdAtMs).slice(0, 5)}`,
     `${isOnTime ? 'On schedule. ' : ''}${who[index]} is training, step ${step} of ${steps}; r${place}.`,
     `About ${Math.ceil(((now.ends?.latestMs ?? 0) - nowMs) / 60_000)} min left. Hospitals take turns on this computer: ${sent} of ${summary.hospitals} have sent their update. Round started ${clock(started)} (${seconds(nowMs - started)}). ${usualOf(roundRows.map((row) => row.seconds))}`,
     `${ofRows(combined.metrics)} after round ${combined.round}`,

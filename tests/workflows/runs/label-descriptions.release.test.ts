@@ -17,6 +17,7 @@ import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { cacheVectors } from '../../support/cached-vectors.ts';
+import { changedPlan } from '../../support/federation/changed-terms.ts';
 
 cacheVectors();
 
@@ -135,11 +136,14 @@ it('a run whose plan records no descriptions resumes without them', async () => 
     { cores: 1, storeRoot: folder },
   );
   const { plan } = await prepared(options);
-  const privacy = { ...plan.privacy, descriptions: undefined, fixedLabel: undefined };
-  writeFileSync(join(folder, 'plan.json'), JSON.stringify({ ...plan, privacy }));
   const dpSgd = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
+  const privacy = { ...plan.privacy, descriptions: undefined, fixedLabel: undefined };
+  writeFileSync(
+    join(folder, 'plan.json'),
+    JSON.stringify({ ...changedPlan(plan, { dpSgd, describedLabels: undefined }), privacy }),
+  );
   const resumed = { ...options, dpSgd, resume: { kind: 'folder', path: folder } } as const;
-  expect((await prepared(resumed)).plan.adapter.describedLabels).toBeUndefined();
+  expect((await prepared(resumed)).plan.recipe.describedLabels).toBeUndefined();
 });
 
 async function studyWith(flags: readonly string[]): Promise<{ terms: StudyTerms; printed: string }> {
@@ -180,7 +184,8 @@ it('every mode learns more from few rows with a description, also without ε', a
   const plain = await lossOf('plain', 'train', []);
   expect(await lossOf('train', 'train')).toBeLessThan(0.7 * plain);
   expect(JSON.parse(readFileSync(join(folder, 'train/plan.json'), 'utf8'))).toMatchObject({
-    adapter: { describedLabels: ['yes'], descriptions: { yes: 'pleural effusion' } },
+    recipe: { describedLabels: ['yes'] },
+    adapter: { descriptions: { yes: 'pleural effusion' } },
   });
   for (const [out, mode] of Object.entries({
     steps: '--together steps',

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { withChangedTensors } from '../../../src-enclave/ml/model/weights/changed-store.ts';
 import { weightBytes } from '../../../src-enclave/ml/model/weights/weight-bytes.ts';
 import type { WeightFormat } from '../../../src-enclave/ml/model/weights/weight-store.ts';
-import type { Integers } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { Integers } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import {
   computingFor,
   quantisationError,

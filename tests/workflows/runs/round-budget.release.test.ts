@@ -7,7 +7,7 @@ import {
   type RunCost,
   type RunWork,
 } from '../../../src-enclave/workflows/runs/plan/round-budget.ts';
-import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { writeSmallData } from '../../support/cli-data.ts';
 import { runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
@@ -50,7 +50,7 @@ it('a simulation with a time budget cuts its rounds, warns, keeps them on resume
   expect(stopped.exitCode).toBe(130);
   expect(stopped.events).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'rounds-shortened' }));
   const plan = planSchema.parse(JSON.parse(readFileSync(join(folder, 'short', 'plan.json'), 'utf8')));
-  const rounds = plan.federation?.rounds ?? 0;
+  const rounds = plan.recipe.federation?.rounds ?? 0;
   expect(rounds).toBeGreaterThanOrEqual(2);
   expect(rounds).toBeLessThan(200);
 

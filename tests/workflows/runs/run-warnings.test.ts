@@ -1,7 +1,7 @@
 // What is said before a run begins.
 
 import { describe, expect, it } from 'vitest';
-import type { RunPlan } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import {
   truncatedTextsMessage,
   earlyWarning,
@@ -9,16 +9,16 @@ import {
 } from '../../../src-enclave/workflows/runs/plan/run-warnings.ts';
 import { lora, meanHead, tinySession } from '../../ml/training/tiny-models.ts';
 import { planIn, simulateEvents } from '../../support/run-events.ts';
+import { changedPlan } from '../../support/federation/changed-terms.ts';
 
 const plan = planIn(simulateEvents());
 const hospitals = [100, 60].map((examples, index) => ({ id: `h${index}`, examples, labelCounts: [examples, 0] }));
 const whole = { ...plan.data, truncated: 0 };
 
-function said(change: Partial<RunPlan>, batchSize: number): readonly string[] {
-  const training = { ...plan.training, epochs: 1, batchSize };
+function said(change: Partial<RunPlan>, batch: number, recipe: Partial<RunPlan['recipe']> = {}): readonly string[] {
   const { definition } = tinySession('bert', meanHead(), lora);
   const warnings = warningsOf({
-    plan: { ...plan, data: whole, training, ...change },
+    plan: changedPlan({ ...plan, data: whole, ...change }, { batch, ...recipe }, { rounds: 3 }),
     registered: null,
     dataNotes: [],
     definition,
@@ -27,7 +27,7 @@ function said(change: Partial<RunPlan>, batchSize: number): readonly string[] {
 }
 
 describe('the warning about too few steps', () => {
-  const federation = plan.federation && { ...plan.federation, hospitals, rounds: 3 };
+  const federation = plan.federation && { ...plan.federation, hospitals };
 
   it('is shown with a remedy if the hospitals train', () => {
     // Seven and four in each of three rounds.
@@ -43,8 +43,8 @@ describe('the warning about too few steps', () => {
 
   it('is not shown if the server trains, or without a federation', () => {
     const split = { cut: 3, format: 'fp16', noise: 0 } as const;
-    expect(said({ federation: federation && { ...federation, split } }, 16)).toEqual([]);
-    expect(said({ federation: null }, 16)).toEqual([]);
+    expect(said({ federation }, 16, { split })).toEqual([]);
+    expect(said({}, 16, { federation: null })).toEqual([]);
   });
 });
 

@@ -17,7 +17,7 @@ import { classTarget } from '../../../src-enclave/ml/model/objectives/objective.
 import type { TrainingResult } from '../../../src-enclave/federation/participants/participant.ts';
 import { countTerms, termKinds } from '../../../src-enclave/ml/model/heads/word-head.ts';
 import { wordBagOf } from '../../../src-enclave/ml/model/heads/word-scopes.ts';
-import type { SplitLinear } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import type { SplitLinear } from '../../../src-enclave/common/schemas/recipe.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { unpackModel } from '../../../src-enclave/ml/training/linear/published-model.ts';
 

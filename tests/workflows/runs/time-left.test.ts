@@ -6,6 +6,7 @@ import { chosenRunSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import { goldenJson } from '../../support/golden.ts';
 import { simulateEvents, trainEvents } from '../../support/run-events.ts';
+import { changedPlan } from '../../support/federation/changed-terms.ts';
 
 /** When it says that the run ends, after each step, where every step takes a second. */
 function foretold(events: readonly RunEvent[], isLocal: boolean) {
@@ -39,8 +40,8 @@ describe('the time that a run has left', () => {
     const [started] = trainEvents();
     if (started?.kind !== 'started') throw new TypeError('no plan');
     const left = new TimeLeft(false);
-    const training = { ...started.plan.training, headFirst: { words: true } };
-    left.apply({ ...started, plan: { ...started.plan, training } }, 0);
+    const plan = changedPlan(started.plan, { headFirst: { words: true } });
+    left.apply({ ...started, plan }, 0);
     for (const doneBytes of [0, 10, 20])
       left.apply({ kind: 'states', hospital: null, doneBytes, totalBytes: 100 }, 1000 * doneBytes);
     // Reading takes 100 s. The linear stage adds 0.3 of the time that the training rows, four fifths of all, take to read.

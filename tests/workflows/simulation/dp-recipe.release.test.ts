@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { planNoise } from '../../../src-enclave/security/privacy/plan-noise.ts';
-import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { termsSchema } from '../../../src-enclave/common/schemas/study/study.ts';
 import { writeSmallData } from '../../support/cli-data.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
@@ -31,10 +31,8 @@ it.each([
   const stopped = await runHere(command, folder, (event) => event.kind === 'step' && event.step === 50);
   const end = await runHere([...command, '--resume'], folder);
   expect([stopped.exitCode, resultOf(end).hiding?.epsilon]).toEqual([130, epsilon]);
-  const { adapter, training, privacy } = planSchema.parse(
-    JSON.parse(readFileSync(join(folder, 'run/plan.json'), 'utf8')),
-  );
-  expect([adapter.kind, training.headLearningRate, privacy?.mostLength]).toEqual(['head', 1 / 16, 1]);
+  const { recipe, privacy } = planSchema.parse(JSON.parse(readFileSync(join(folder, 'run/plan.json'), 'utf8')));
+  expect([recipe.adapter, recipe.headLearningRate, privacy?.mostLength]).toEqual(['head', 1 / 16, 1]);
   const parties = Object.values(privacy?.parties ?? {});
   for (const party of parties)
     expect(party).toMatchObject({ ...schedule, noiseMultiplier: expect.closeTo(reference[epsilon], 4) });

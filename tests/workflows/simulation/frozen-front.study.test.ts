@@ -5,13 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { resolveRunOptions, trainSchema } from '../../../src-enclave/common/options/run-options.ts';
-import { trainerOptions } from '../../../src-enclave/ml/recipe/schedule.ts';
+import { trainerOptions, trainerNumbers } from '../../../src-enclave/ml/recipe/schedule.ts';
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { train } from '../../../src-enclave/workflows/runs/train.ts';
 import { Trainer } from '../../../src-enclave/ml/training/trainer.ts';
 import { writeSmallData } from '../../support/cli-data.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
-import { plannedRecipe } from '../../../src-enclave/common/schemas/results/run-events.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-front-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -32,7 +31,7 @@ it('training on cached hidden states gives the same losses as computing the whol
   const whole = await prepareRun(options, null);
   const { texts, initial, plan, definition } = whole;
   expect(definition.layout.entries.some(({ name }) => name.includes('layer.0.'))).toBe(false);
-  const recipe = { ...plannedRecipe(plan), epochs: 2 };
+  const recipe = { ...trainerNumbers(plan.recipe), epochs: 2 };
   const trainer = new Trainer(whole.session, texts.train, trainerOptions(recipe, losses.length), { initial });
   const expected: number[] = [];
   for await (const { loss } of trainer.run()) expected.push(loss);

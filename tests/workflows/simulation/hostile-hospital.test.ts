@@ -24,7 +24,7 @@ import {
   simulateSchema,
   type SimulateOptions,
 } from '../../../src-enclave/common/options/run-options.ts';
-import { trainerOptions } from '../../../src-enclave/ml/recipe/schedule.ts';
+import { trainerOptions, trainerNumbers } from '../../../src-enclave/ml/recipe/schedule.ts';
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import type { PreparedRun } from '../../../src-enclave/workflows/runs/prepare/prepared-run.ts';
 import { systemClock } from '../../../src-enclave/common/base/clock.ts';
@@ -40,7 +40,6 @@ import { isSoak } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { classTarget, classOf } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import { singleLabelEvaluator } from '../../../src-enclave/ml/tasks/single-label/evaluator.ts';
-import { plannedRecipe } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import { withResolved } from '../../../src-enclave/ml/recipe/stored.ts';
 
 const changed = (tensors: NamedTensors, change: (value: number, name: string, index: number) => number): NamedTensors =>
@@ -67,14 +66,14 @@ type Ready = { readonly prepared: PreparedRun; readonly options: SimulateOptions
 const wronged = (rows: readonly EncodedText[]): readonly EncodedText[] =>
   rows.map((row) => ({ ...row, target: classTarget(1 - classOf(row)) }));
 
-function coordinatorOf({ plan, recipe, definition, initial }: PreparedRun, participants: readonly string[]) {
-  const { rounds, aggregation } = expectDefined(plan.federation, 'federation');
+function coordinatorOf({ recipe, definition, initial }: PreparedRun, participants: readonly string[]) {
+  const { rounds, aggregation } = expectDefined(recipe.federation, 'federation');
   const initialAdapter = splitParameters(definition.layout, initial);
   const options = {
     participants,
     rounds,
     quorum: participants.length,
-    planHash: sha256OfJson(plan),
+    planHash: sha256OfJson(recipe),
     initialAdapter,
     deadlineMs: null,
     clock: systemClock,
@@ -91,10 +90,10 @@ async function inSteps({ prepared }: Ready, attack: string | null): Promise<Name
   const participants = hospitals.map(([id, own], index) => {
     const isHostile = attack !== null && index === hospitals.length - 1;
     const texts = isHostile && attack === 'wrong labels' ? wronged(own) : own;
-    const source = new StepGradients({ texts, seed: plan.seed, stream: index });
+    const source = new StepGradients({ texts, seed: plan.recipe.seed, stream: index });
     const train: Stepping<number> = {
       rows: own.length,
-      ...(plan.training.restarts !== undefined && { labels: countLabels(texts, prepared.labels.length) }),
+      ...(plan.recipe.restarts !== null && { labels: countLabels(texts, prepared.labels.length) }),
       answer: async function* (question, signal) {
         const values = flatParameters(definition.layout, question.values);
         const { gradients, loss, examples } = await source.of(session, question, values, signal);
@@ -127,7 +126,9 @@ async function inRounds({ prepared, options, rule }: Ready, attack: string | nul
       const perRound = options.epochs * Trainer.stepsPerEpoch(own.length, options.batch);
       const steps = options.rounds * perRound;
       const initial = flatParameters(definition.layout, adapter);
-      const trainer = new Trainer(session, rows, trainerOptions(plannedRecipe(plan), steps, index, round), { initial });
+      const trainer = new Trainer(session, rows, trainerOptions(trainerNumbers(plan.recipe), steps, index, round), {
+        initial,
+      });
       for await (const step of trainer.run()) expect(step.loss).toBeGreaterThanOrEqual(0);
       const trained = splitParameters(definition.layout, trainer.parameters);
       const tensors = isHostile ? expectDefined(attacks[attack], attack)(trained, adapter) : trained;

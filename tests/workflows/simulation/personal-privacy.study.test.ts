@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { privacyLossEpsilon, bestAttackAccuracy } from '../../../src-enclave/security/privacy/privacy-loss.ts';
-import { planSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { planSchema } from '../../../src-enclave/common/schemas/results/run-plan.ts';
 import { writeSmallData } from '../../support/cli-data.ts';
 import { runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';

@@ -85,7 +85,6 @@ export const runFailures = {
   noThreshold:
     'Dieses Modell hat keinen Schwellenwert. Er wird nur für Modelle mit zwei Labels bestimmt, die ohne Differential Privacy trainiert wurden und je Label mindestens zwei zurückgehaltene Zeilen haben.',
   thresholdUnknown: 'Dieses Modell hat für diesen Schwellenwert keine Ergebnisse. Wählen Sie einen anderen.',
-  planDamaged: 'Die Datei plan.json dieses Laufs fehlt oder ist beschädigt. Starten Sie den Lauf erneut.',
   noAdapterBeforeRound: 'Dieser Lauf hat noch keinen Adapter. Warten Sie, bis mindestens eine Runde abgeschlossen ist.',
   noAdapterBeforeEnd: 'Dieser Lauf hat noch keinen Adapter. Warten Sie, bis der Lauf abgeschlossen ist.',
   otherBaseModel:

@@ -73,7 +73,6 @@ export const runFailures = {
   noThreshold:
     'This model has no decision threshold. A threshold is fitted only for models with two labels that are trained without differential privacy, with at least two held-out rows per label.',
   thresholdUnknown: 'This model has no results for that threshold. Choose another one.',
-  planDamaged: 'This run’s plan.json is missing or damaged. Start the run again.',
   noAdapterBeforeRound: 'This run has no adapter yet. Wait until at least one round is complete.',
   noAdapterBeforeEnd: 'This run has no adapter yet. Wait until the run has finished.',
   otherBaseModel:

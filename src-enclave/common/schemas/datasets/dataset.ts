@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { dataNoteSchema } from './notes.ts';
 import { labelledSchema, toLabelSchema } from './labelling.ts';
-import { taskSchema } from '../results/run-events.ts';
+import { taskSchema } from '../recipe.ts';
 import { formSchema } from '../tasks/fields/form.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
 import { consentCountsSchema } from './patient-consent.ts';

@@ -12,7 +12,7 @@ import { importProblemCodes } from './import-problem-codes.ts';
 import { answerProblem, toLabelSchema } from './labelling.ts';
 import { openDoubts } from './plausibility.ts';
 import { lawfulBases, recordIdSchema, needsApproval } from './records.ts';
-import { taskSchema } from '../results/run-events.ts';
+import { taskSchema } from '../recipe.ts';
 import { hasFields, hasLabelSets, hasPair, specOf, isGenerative } from '../tasks/index.ts';
 import { areListClasses } from '../tasks/multi-label/label-lists.ts';
 import { openQuestions } from '../tasks/multi-label/label-values.ts';

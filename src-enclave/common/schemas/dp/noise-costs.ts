@@ -3,14 +3,13 @@
 // number of people in a sum divided by the noise multiplier of one Gaussian mechanism with the same ε, so twice as many people tolerate
 // twice the noise.
 
-import type { RunPlan } from '../results/run-events.ts';
+import { modeOf, type RunPlan } from '../results/run-plan.ts';
 import { minShownCount } from '../study/count-terms.ts';
 import { hasPair, specOf, type Task, labelsWholeTexts, hasTwoClasses } from '../tasks/index.ts';
 import { sentence, type Sentence } from '../../i18n/sentence.ts';
 import { maxDenseLabels } from '../../wire/linear-sums.ts';
 import { fallbackDelta } from './dp-plan.ts';
 import { gaussianNoise } from './gaussian-noise.ts';
-import { decodePlan } from '../results/decode-plan.ts';
 
 const measuredEpsilons = [1, 3, 8];
 
@@ -154,18 +153,18 @@ export function sizeSentence(run: NoisyRun, people: number | null): Sentence | n
 
 /** Returns a plan's noise settings and its total number of people, or null if it does not use differential privacy. */
 export function plannedNoise(plan: RunPlan): [run: NoisyRun, people: number] | null {
-  const { privacy, data, adapter } = plan;
+  const { privacy } = plan;
   if (privacy === undefined) return null;
   const parties = Object.values(privacy.parties);
-  const noise = parties.length <= 1 ? 'once' : decodePlan(plan).mode === 'steps' ? 'shares' : 'each';
-  const { task, labels } = data;
+  const noise = parties.length <= 1 ? 'once' : modeOf(plan) === 'steps' ? 'shares' : 'each';
+  const { task, labels, adapter, question } = plan.recipe;
   return [
     {
       epsilon: privacy.epsilon,
       task,
       labels: labels.length,
-      adapter: adapter.kind,
-      isAsked: data.question !== undefined,
+      adapter,
+      isAsked: question !== undefined,
       noise,
       hospitals: parties.length,
     },

@@ -11,12 +11,13 @@ import type { LinearTerms } from '../../wire/linear-sums.ts';
 import { withHospitalNames } from '../../i18n/hospital-names.ts';
 import { withConfusion } from './case-figures.ts';
 import type { FineTuning } from './kept-model.ts';
-import type { Metrics, RunPlan } from './run-events.ts';
+import type { Metrics } from './run-events.ts';
+import { modeOf, type RunPlan } from './run-plan.ts';
 import { mainMetrics } from './run-finding.ts';
 import type { RunSummary } from './run-record.ts';
 import { participationIn, trainersIn, type Participation } from './stage-record.ts';
-import { decodePlan } from './decode-plan.ts';
 import { unrecordedContributors } from '../../../migrations/office-view.ts';
+import { linearStageOf } from '../recipe.ts';
 
 export type ResultModel = {
   readonly mode: 'central' | DecodedTerms['mode'];
@@ -59,7 +60,7 @@ export function besideEpsilon(result: ResultModel): ResultModel {
 }
 
 /** Returns the settings of the linear stage that a run planned for its main model. */
-export const plannedLinear = (plan: RunPlan): ResultModel['linear'] => decodePlan(plan).linear ?? null;
+export const plannedLinear = (plan: RunPlan): ResultModel['linear'] => linearStageOf(plan.recipe) ?? null;
 
 const maxRowsIn = (aggregation: Aggregation = 'fedavg'): number | undefined =>
   aggregation === 'fedavg' ? undefined : aggregation.mostRows;
@@ -67,17 +68,17 @@ const maxRowsIn = (aggregation: Aggregation = 'fedavg'): number | undefined =>
 type RunOutcome = Pick<RunSummary, 'roundsDone' | 'participation' | 'localOnly'> & Parameters<typeof mainMetrics>[0];
 
 export function resultOfRun(plan: RunPlan, run: RunOutcome): ResultModel {
-  const { federation, adapter, privacy, data } = plan;
+  const { recipe, federation, privacy, data } = plan;
   const [{ participation = null }, test] = [run, mainMetrics(run)];
   return {
-    mode: decodePlan(plan).mode,
-    rounds: { done: run.roundsDone, planned: federation?.rounds ?? 0 },
+    mode: modeOf(plan),
+    rounds: { done: run.roundsDone, planned: recipe.federation?.rounds ?? 0 },
     participation,
     hospitals: participation?.hospitals ?? federation?.hospitals.length ?? 0,
     contributors: null,
-    linear: participation?.abandoned || linearForm(data) ? null : plannedLinear(plan),
-    maxRows: maxRowsIn(federation?.aggregation),
-    isHeadOnly: adapter.kind === 'head' && adapter.sparse === undefined,
+    linear: participation?.abandoned || linearForm(recipe) ? null : plannedLinear(plan),
+    maxRows: maxRowsIn(recipe.federation?.aggregation),
+    isHeadOnly: recipe.adapter === 'head' && recipe.sparse === undefined,
     fineTuning: test?.fineTuning,
     keptRound: test?.keptRound,
     privacy: privacy ? { epsilon: privacy.epsilon, delta: privacy.delta, isOwn: false } : null,

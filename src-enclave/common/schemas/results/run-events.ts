@@ -1,30 +1,20 @@
-// The plan of a run and the events that it emits. The command line, the run folder (metrics.jsonl), the report and the app all read this
-// one stream. Events hold only counts, settings and metrics, never adapter values; the only record text is the redacted `shown` responses
-// of `evaluate --show`.
+// The events that a run emits. The command line, the run folder (metrics.jsonl), the report and the app all read this one stream. Events
+// hold only counts, settings and metrics, never adapter values; the only record text is the redacted `shown` responses of `evaluate --show`.
 
 import { z } from 'zod';
-import { linearTermsSchema, revisionSchema } from '../../wire/linear-sums.ts';
-import { minOtherRowsSchema } from '../../wire/masked-steps.ts';
-import { maskingSchema } from '../datasets/masking.ts';
-
-import { aggregationSchema } from '../../wire/aggregation-rule.ts';
-import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
-import { comparedScoresSchema } from './compared-scores.ts';
+import { adapterOptions, federationOptions, simulationOptions } from '../../options/table.ts';
 import { codedNoteSchema } from '../datasets/notes.ts';
-import { privacySummarySchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
+import { privacySummarySchema } from '../dp/dp-plan.ts';
+import { taskSchema } from '../recipe.ts';
+import { comparedScoresSchema } from './compared-scores.ts';
 import { shownAnswerSchema } from './generation-metrics.ts';
+import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
 import { runLinksSchema } from './run-links.ts';
-import { readingFields } from '../../options/reading.ts';
-import { planFields } from '../../options/recorded.ts';
-import { acceleratorOptions, adapterOptions, federationOptions, simulationOptions } from '../../options/table.ts';
-import { headStepsSchema, sparseSchema, splitSchema, taskSchema } from '../recipe.ts';
+import { planSchema } from './run-plan.ts';
+import { warningCodeSchema } from './warning-code.ts';
 
 export type { Task } from '../tasks/index.ts';
-export { scheduleOfSplit, splitSchema, taskSchema, trainingNumberSchema } from '../recipe.ts';
-export type { HeadSteps, Split, SplitLinear, TrainingNumber } from '../recipe.ts';
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
-import { tuningPolicySchema } from '../../options/tuning-policy.ts';
-import { warningCodeSchema } from './warning-code.ts';
 
 /** The training that a metric belongs to. `localOnly` is one hospital on its own rows, and `federated` is all hospitals together. */
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
@@ -46,176 +36,6 @@ export type Method = z.infer<typeof methodSchema>;
  */
 const togetherSchema = z.enum(federationOptions.together.values);
 export type Together = z.infer<typeof togetherSchema>;
-
-/**
- * How frozen linear layers are shielded from the accelerator that computes them. With `book`, the enclave multiplies the one-time pads
- * itself. With `two-accelerators`, a second accelerator does so, and it must not collude with the first.
- */
-export const maskModeSchema = z.enum(acceleratorOptions.masks.values);
-export type MaskMode = z.infer<typeof maskModeSchema>;
-
-/** The integer type that the inputs of frozen matrices are quantised to: 16 bits, or 8 bits (7 on CPUs that require it). */
-export const integersSchema = z.enum(['int8', 'int16']);
-export type Integers = z.infer<typeof integersSchema>;
-export const integerBits: Readonly<Record<Integers, number>> = { int8: 8, int16: 16 };
-/** The arithmetic used to multiply by frozen matrices. */
-export const arithmeticSchema = z.enum(['float32', ...integersSchema.options]);
-export type Arithmetic = z.infer<typeof arithmeticSchema>;
-/** The arithmetics whose rounding is fine enough for calibrating, testing and predicting. */
-export const preciseArithmeticSchema = arithmeticSchema.exclude(['int8']);
-export type PreciseArithmetic = z.infer<typeof preciseArithmeticSchema>;
-
-/** Everything that determines a run's results, as approved before it starts. It is written to plan.json. */
-export const planSchema = z.object({
-  schema: z.literal(1),
-  /** The version of Cloister that began the run, if it was recorded. */
-  release: z.string().optional(),
-  command: z.enum(['simulate', 'train']),
-  seed: z.int().nonnegative(),
-  model: z.object({
-    name: z.string(),
-    sha256: z.string(),
-    modelType: z.string(),
-    weights: z.string(),
-    parameters: z.int(),
-  }),
-  data: z.object({
-    name: z.string(),
-    sha256: z.string(),
-    task: taskSchema,
-    fields: z.record(z.string(), z.string()),
-    labels: z.array(z.string()),
-    train: z.int(),
-    validation: z.int(),
-    test: z.int(),
-    truncated: z.int(),
-    ...readingFields,
-    /** How identifiers were redacted. Absent if they were not, or if that was not recorded. */
-    masking: maskingSchema.optional(),
-    /**
-     * True if a hash of the seed and the person assigns each person to the training, validation or test set and to a hospital. DP-SGD needs
-     * this so that removing one person moves nobody else.
-     */
-    splitsByHash: z.literal(true).optional(),
-    /** The numbers of a plain file's rows that its own decisions, and this computer's register, have left out. Absent if there are none. */
-    leftOut: z.object({ refused: z.int(), withdrawn: z.int() }).optional(),
-  }),
-  adapter: z.object({
-    kind: adapterKindSchema,
-    rank: z.int().nullable(),
-    alpha: z.number().nullable(),
-    dropout: z.number(),
-    targets: z.array(z.string()),
-    ...planFields('adapter'),
-    virtualTokens: z.int().nullable(),
-    trainableParameters: z.int(),
-    sparse: sparseSchema.optional(),
-    /** Whether `train` started from a new classifier head or the one published with the model. Absent for other commands. */
-    classifier: z.enum(['new', 'published']).optional(),
-    /** The earlier adapter that training started from: its name and the beginning of its hash. */
-    from: z.string().optional(),
-    /** The labels whose descriptions (`--meanings`) the initial head was computed from. */
-    describedLabels: z.array(z.string()).optional(),
-    /** Those descriptions. A run with differential privacy records them in `privacy`. */
-    descriptions: z.record(z.string(), z.string()).optional(),
-  }),
-  training: z.object({
-    ...planFields('training'),
-    epochs: z.number(),
-    batchSize: z.int(),
-    learningRate: z.number(),
-    headLearningRate: z.number(),
-    /** The factor by which the default learning rates were lowered for this model. A simulation's baselines use it too. */
-    rateFactor: z.number().positive().optional(),
-    warmupFraction: z.number(),
-    weightDecay: z.number(),
-    maxGradientNorm: z.number(),
-    /**
-     * How often `train` or synchronous training may restart with lower learning rates when it learns nothing. With this field, `train` also
-     * keeps the best checkpoint.
-     */
-    restarts: z.int().nonnegative().optional(),
-    /** The rules of fine-tuning. */
-    tuningPolicy: tuningPolicySchema,
-    /** True if the validation set chooses the kept round, for a task without a linear stage. */
-    keepsBestRound: z.literal(true).optional(),
-    /** True if synchronous training runs longer while there is much left to learn, and stops early when there is not. */
-    isLengthOpen: z.literal(true).optional(),
-    /** Present if training at a single site fits the head first (see training/head-first). `words` means that word counts are tried too. */
-    headFirst: z
-      .object({
-        words: z.boolean(),
-        revision: revisionSchema,
-        /** True if the texts are long, and the linear stage decides the number of epochs (training/linear/tuning-plan.ts). */
-        canExtend: z.literal(true).optional(),
-      })
-      .optional(),
-    /** The number of cross-validation folds that the result of `train` is based on. */
-    folds: z.int().min(2).optional(),
-    /**
-     * The number of lower layers that `train` left frozen. Absent if all layers were adapted.
-     * @deprecated Read `frozenLayers` from `decodePlan`.
-     */
-    cut: z.int().positive().optional(),
-  }),
-  /** The integer arithmetic for frozen matrices. Absent if everything is computed in float32. */
-  arithmetic: integersSchema.optional(),
-  /** The arithmetic of an int8 run for everything except gradients. Absent if the run uses int8 throughout. */
-  inferenceArithmetic: preciseArithmeticSchema.optional(),
-  /** The shielding mode. Absent if no accelerator was used. */
-  shielding: maskModeSchema.optional(),
-  /** Absent if the run does not use differential privacy. */
-  privacy: plannedPrivacySchema.optional(),
-  federation: z
-    .object({
-      hospitals: z.array(z.object({ id: z.string(), examples: z.int(), labelCounts: z.array(z.int()) })),
-      rounds: z.int(),
-      partition: z.string(),
-      /** The aggregation rule. `fedavg` is the plain weighted mean. */
-      aggregation: aggregationSchema,
-      compare: z.boolean(),
-      /**
-       * Present for synchronous training, and absent for training in rounds.
-       * @deprecated Read `mode` from `decodePlan`.
-       */
-      together: z.literal('steps').optional(),
-      headSteps: headStepsSchema.optional(),
-      minOtherRows: minOtherRowsSchema,
-      isCompressed: z.literal(true).optional(),
-      /**
-       * The settings of the linear stage, which fits linear models before fine-tuning. It replaces `headSteps`.
-       * @deprecated Read `linear` from `decodePlan`.
-       */
-      linear: linearTermsSchema.optional(),
-      /**
-       * Present if the server trains the upper layers of a split model. Absent if the hospitals train.
-       * @deprecated Read `split` from `decodePlan`.
-       */
-      split: splitSchema.optional(),
-    })
-    .nullable(),
-});
-export type RunPlan = z.infer<typeof planSchema>;
-
-/** Returns a plan's training settings under the option names, as a study's recipe has them. */
-export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
-  const { batchSize: batch, warmupFraction: warmup } = training;
-  return {
-    ...adapter,
-    ...training,
-    adapter: adapter.kind,
-    system: data.system,
-    question: data.question,
-    seed,
-    batch,
-    warmup,
-  };
-}
-
-/** Returns true if the linear stage decides the main model's epochs, so that `training.epochs` is only their minimum. */
-export const areEpochsOpen = ({ training, federation }: RunPlan): boolean =>
-  training.headFirst?.canExtend === true &&
-  (federation === null || (federation.together === 'steps' ? federation : federation.split)?.linear !== undefined);
 
 export const stepNumbers = {
   loss: z.number(),

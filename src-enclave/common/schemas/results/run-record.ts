@@ -11,11 +11,11 @@ import {
   foldSchema,
   methodSchema,
   metricsSchema,
-  planSchema,
   settingSchema,
   statesSchema,
-  taskSchema,
 } from './run-events.ts';
+import { planSchema } from './run-plan.ts';
+import { taskSchema } from '../recipe.ts';
 import { runLinksSchema } from './run-links.ts';
 import { participationSchema } from './stage-record.ts';
 

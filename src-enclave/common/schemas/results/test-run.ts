@@ -7,7 +7,7 @@ import { sourceFactsSchema } from '../datasets/import-facts.ts';
 import { fileAnswersSchema } from '../datasets/file-questions.ts';
 import { firstRowsSchema } from '../datasets/import-view.ts';
 import { epsilonSchema } from '../dp/dp-plan.ts';
-import { taskSchema } from './run-events.ts';
+import { taskSchema } from '../recipe.ts';
 import { encodings } from '../datasets/source-kinds.ts';
 import { lengthLimitSchema } from '../datasets/text-lengths.ts';
 import { supports } from '../tasks/index.ts';

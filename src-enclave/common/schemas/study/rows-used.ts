@@ -4,7 +4,7 @@
 import type { HospitalEvent } from './hospital-events.ts';
 import { decodeTerms, type StudyTerms } from './study.ts';
 import { wasInRound, type Participation } from '../results/stage-record.ts';
-import { scheduleOfSplit } from '../results/run-events.ts';
+import { scheduleOfSplit } from '../recipe.ts';
 
 type Step = Extract<HospitalEvent, { kind: 'step' }>;
 

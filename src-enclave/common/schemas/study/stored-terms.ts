@@ -4,6 +4,8 @@
 import { z } from 'zod';
 import { maxQueriesPerDay } from '../../options/model-owner.ts';
 import { readingFields } from '../../options/reading.ts';
+import { recipeFields } from '../../options/recorded.ts';
+import { trainingOptions } from '../../options/table.ts';
 import { savingsSchema } from '../../wire/step-compression.ts';
 import { federationSchema, recipeSchema } from '../recipe.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
@@ -14,11 +16,15 @@ import { responseLimitsSchema } from './response-limits.ts';
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const line = z.string().trim().min(1).max(400);
 
-/** The recipe of every hospital. It comes from another party, so its texts are bounded. */
+/** The recipe of every hospital. It comes from another party, so its texts and numbers are bounded. */
 export const studyRecipeSchema = recipeSchema.extend({
   labels: z.array(line).max(maxLabels),
   describedLabels: z.array(line).min(1).max(maxLabels).optional(),
   maxTokens: readingFields.maxTokens.min(8),
+  epochs: recipeSchema.shape.epochs.max(trainingOptions.epochs.max),
+  batch: recipeFields.batch,
+  learningRate: recipeFields.learningRate,
+  headLearningRate: recipeFields.headLearningRate,
   /** The earlier adapter that the study starts from: its name and the beginning of its hash. */
   from: line.optional(),
   federation: federationSchema,

@@ -39,7 +39,7 @@ import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../../i18n/form-messages.ts';
 import { lengthDefaults } from '../../options/tuning-policy.ts';
 import { positiveByName } from './positive-label.ts';
-import { scheduleOfSplit } from '../results/run-events.ts';
+import { scheduleOfSplit } from '../recipe.ts';
 import { averagedModels } from '../../../migrations/recipe.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */

@@ -8,7 +8,7 @@ import { ownModule } from '../../../common/base/source-program.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import type { Graph } from '../../tensor/graph.ts';
 import { isDirectMl } from '../../../common/options/gpu-providers.ts';
-import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../../common/schemas/results/run-plan.ts';
 import { EngineThread } from '../engine-thread.ts';
 import {
   expectInputs,

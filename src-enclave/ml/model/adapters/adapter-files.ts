@@ -25,7 +25,7 @@ import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
 import { readWordHead, wordColumns, writeWordHead } from './word-file.ts';
-import { taskSchema } from '../../../common/schemas/results/run-events.ts';
+import { taskSchema } from '../../../common/schemas/recipe.ts';
 import { hasFields } from '../../../common/schemas/tasks/index.ts';
 import { canFold, foldedSchema, foldLora, unfoldLora } from './folded-lora.ts';
 import { requiredSchema, sidecarVersions, type SidecarKey } from './sidecar-versions.ts';

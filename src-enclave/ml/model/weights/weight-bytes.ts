@@ -2,7 +2,7 @@
 
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { bitsOfSteps, int4Grouping, isPlainGrouping, type Grouping } from '../../engine/weight-groups.ts';
-import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../../common/schemas/results/run-plan.ts';
 import { groupingOf, isBlockFormat } from './gguf-blocks.ts';
 import type { WeightFormat, WeightInfo, WeightStore } from './weight-store.ts';
 

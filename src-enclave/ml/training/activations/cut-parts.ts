@@ -3,7 +3,7 @@
 // For a linear stage it also carries the fold and, if the terms say so, the words of each text.
 
 import { z } from 'zod';
-import { splitSchema, type Split } from '../../../common/schemas/results/run-events.ts';
+import { splitSchema, type Split } from '../../../common/schemas/recipe.ts';
 import { cutTextSchema, type CutText } from '../../../common/wire/split-messages.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { targetKindOf, type ModelDefinition } from '../../model/model-definition.ts';

@@ -3,7 +3,7 @@
 
 import { randomFillSync } from 'node:crypto';
 import type { z } from 'zod';
-import type { splitSchema } from '../../../common/schemas/results/run-events.ts';
+import type { splitSchema } from '../../../common/schemas/recipe.ts';
 import { bitsOf, bytesOf } from '../../model/weights/float-buffer.ts';
 import { narrowFloat16, widenFloat16 } from '../../../common/base/half-floats.ts';
 

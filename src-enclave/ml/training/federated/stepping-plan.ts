@@ -1,7 +1,8 @@
 // Plans the number of steps and the batch size of synchronous training. It applies the centralised recipe to the total row count of all
 // hospitals.
 
-import type { AdapterKind, Task, TrainingNumber } from '../../../common/schemas/results/run-events.ts';
+import type { AdapterKind, Task } from '../../../common/schemas/results/run-events.ts';
+import type { TrainingNumber } from '../../../common/schemas/recipe.ts';
 import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
 import type { TuningPlan } from '../linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../scale-to-dataset.ts';

@@ -1,7 +1,7 @@
 // Plans the head-only steps with which synchronous training fits the head first (federation/coordinators/head-steps.ts).
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import type { HeadSteps } from '../../../common/schemas/results/run-events.ts';
+import type { HeadSteps } from '../../../common/schemas/recipe.ts';
 import type { ModelSession } from '../model-session.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 import { classesOf, targetKindOf } from '../../model/model-definition.ts';

@@ -8,7 +8,7 @@ import { chooseGpu } from '../../../ml/engine/choose-engine.ts';
 import { runBench } from '../../bench/run-bench.ts';
 import { sampleAccuracy } from '../../bench/sample-accuracy.ts';
 import type { BenchReport, CaseResult, ComputeModeResult } from '../../bench/bench-report.ts';
-import { arithmeticSchema } from '../../../common/schemas/results/run-events.ts';
+import { arithmeticSchema } from '../../../common/schemas/results/run-plan.ts';
 import { namedModelPath } from '../../../workflows/runs/run-model.ts';
 import type { Invocation } from '../invocation.ts';
 import { alignColumns } from '../train/closing-table.ts';

@@ -28,7 +28,7 @@ import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
 import { describeProblem, describeReading, describeSplit, describeTraining } from './import-messages.ts';
 import type { Prompter } from '../prompter.ts';
-import { taskSchema } from '../../../common/schemas/results/run-events.ts';
+import { taskSchema } from '../../../common/schemas/recipe.ts';
 import type { ImportSession } from './import-session.ts';
 import { prompts } from '../../../common/i18n/en/prompts.ts';
 

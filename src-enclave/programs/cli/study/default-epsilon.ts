@@ -5,7 +5,7 @@ import { refusalsOf, reasonText } from '../../../common/options/combinations/ref
 import { definitionOf, type Choices } from '../../../common/options/combinations/settings.ts';
 import { decliningFlags, epsilonObstacle, studyDefaults } from '../../../common/options/study-defaults.ts';
 import { isUnattested } from '../../../common/schemas/study/unattested.ts';
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../../common/schemas/recipe.ts';
 import type { GivenFlags } from '../invocation.ts';
 
 const { epsilon } = studyDefaults;

@@ -48,7 +48,7 @@ import { hasTwoClasses, hasFields } from '../../../common/schemas/tasks/index.ts
 import { redactsByDefault } from '../../../common/schemas/study/model-inputs.ts';
 import { defaultMinimum } from '../../../common/schemas/study/study-options.ts';
 import { builtInLicence, isBuiltInModel } from '../../../common/options/built-in-models.ts';
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../../common/schemas/recipe.ts';
 import { keepsModelOnServer, defaultQueriesPerDay } from '../../../common/options/model-owner.ts';
 
 /** The default deadlines in seconds. A synchronous step has a shorter deadline than a round, except for the first step (`start`). */

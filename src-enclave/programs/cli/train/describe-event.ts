@@ -9,13 +9,8 @@ import { withTuningPlan } from '../../../ml/training/scale-to-dataset.ts';
 import { choiceSentences } from '../../../common/schemas/dp/costly-choices.ts';
 import { costSentence, plannedNoise } from '../../../common/schemas/dp/noise-costs.ts';
 import { describePrivacy } from '../../../reports/describe-privacy.ts';
-import {
-  integerBits,
-  type Metrics,
-  type RunEvent,
-  type RunPlan,
-  type Setting,
-} from '../../../common/schemas/results/run-events.ts';
+import type { Metrics, RunEvent, Setting } from '../../../common/schemas/results/run-events.ts';
+import { integerBits, modeOf, type RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { rareFinding } from '../../../common/schemas/results/case-figures.ts';
 import { sayCases } from '../../../common/i18n/case-messages.ts';
 import { areTooFewForVerdict } from '../../../common/schemas/results/confidence-intervals.ts';
@@ -38,8 +33,8 @@ import { renderMessage } from '../../../common/i18n/sentence.ts';
 import { aggregationClauses } from '../../../common/wire/aggregation-clauses.ts';
 import { fieldSentence } from '../../../common/i18n/form-messages.ts';
 import { tuningConstants } from '../../../common/options/tuning-policy.ts';
-import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 import { isReadingRemark } from '../../../common/i18n/reading-remarks.ts';
+import { linearStageOf } from '../../../common/schemas/recipe.ts';
 
 export function settingTitle(setting: Setting): string {
   switch (setting) {
@@ -100,7 +95,7 @@ export function createEventDescriber(): (event: RunEvent) => string | null {
   return (event) => {
     const isAfterEpoch = followsStep;
     followsStep = event.kind === 'step' && event.setting === 'train';
-    if (event.kind === 'started') linearStage = event.plan.training.headFirst ?? null;
+    if (event.kind === 'started') linearStage = event.plan.recipe.headFirst ?? null;
     if (linearStage === null || event.kind !== 'evaluation') return describeEvent(event);
     if (event.setting !== 'train' || event.split !== 'validation') return describeEvent(event);
     const model = isAfterEpoch
@@ -147,55 +142,53 @@ function headOf(classifier: 'new' | 'published', labels: number): string {
     : `the model’s pre-trained classifier for ${plural(labels, 'label', 'labels')}`;
 }
 
-function describeRecipe({ training, data, adapter }: RunPlan): string {
-  const { headFirst, folds } = training;
+function describeRecipe({ recipe, data, folds }: RunPlan): string {
+  const { headFirst } = recipe;
   const maxEpochs = headFirst?.canExtend && tuningConstants.longTexts.maxEpochs;
   const standIn = data.validation > 0 ? 0 : Math.ceil(data.train / tuningConstants.selection.standInFolds);
-  const numbers = { ...training, batch: training.batchSize };
-  const { epochs } = withTuningPlan(numbers, data.task, data.train - standIn, { maxEpochs });
+  const { epochs } = withTuningPlan(recipe, recipe.task, data.train - standIn, { maxEpochs });
   const passes = plural(epochs, 'epoch', 'epochs');
-  if (headFirst === undefined) return passes;
-  const tuning = adapter.kind === 'head' ? '' : `, then up to ${passes} of fine-tuning`;
+  if (headFirst === null) return passes;
+  const tuning = recipe.adapter === 'head' ? '' : `, then up to ${passes} of fine-tuning`;
   const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'})${tuning}`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
 }
 
 function hasSkewedRounds(plan: RunPlan): boolean {
-  const { mode, linear } = decodePlan(plan);
-  if (plan.federation === null || mode !== 'rounds' || linear === undefined) return false;
+  if (plan.federation === null || modeOf(plan) !== 'rounds' || !linearStageOf(plan.recipe)) return false;
   return !haveSimilarLabels(plan.federation.hospitals.map(({ labelCounts }) => labelCounts));
 }
 
 function describePlan(plan: RunPlan, isResumed: boolean): string {
   const lines = isResumed ? ['Resuming an earlier run.'] : [];
-  const { adapter, data, federation, model } = plan;
-  const rows = `Data     ${data.name} (${data.task}): ${plural(data.train, 'training example', 'training examples')}, ${formatCount(data.validation)} validation, ${formatCount(data.test)} test`;
-  const fields = (data.form?.fields ?? []).map(
+  const { recipe, adapter, data, federation, model } = plan;
+  const rows = `Data     ${data.name} (${recipe.task}): ${plural(data.train, 'training example', 'training examples')}, ${formatCount(data.validation)} validation, ${formatCount(data.test)} test`;
+  const fields = (recipe.form?.fields ?? []).map(
     (field, at) => `${at === 0 ? 'Fields  ' : '        '} ${renderMessage(fieldSentence(field))}`,
   );
-  if (linearForm(data)) {
+  if (linearForm(recipe)) {
     const hospitals = federation
       ? `${plural(federation.hospitals.length, 'hospital', 'hospitals')}, partition ${federation.partition}, `
       : '';
-    return [...lines, 'Model    linear extractor', rows, ...fields, `Plan     ${hospitals}seed ${plan.seed}`]
+    return [...lines, 'Model    linear extractor', rows, ...fields, `Plan     ${hospitals}seed ${recipe.seed}`]
       .map(printable)
       .join('\n');
   }
   lines.push(
     `Model    ${model.name} (${model.modelType}, ${model.weights}, ${formatCount(model.parameters)} parameters)`,
-    `Adapter  ${adapterWithTargets(adapter)}, ${formatCount(adapter.trainableParameters)} trainable parameters`,
-    ...(adapter.sparse
-      ? [`         these include base weights that SPF trains, with the ratio ${adapter.sparse.ratio}`]
+    `Adapter  ${adapterWithTargets(plan)}, ${formatCount(adapter.trainableParameters)} trainable parameters`,
+    ...(recipe.sparse
+      ? [`         these include base weights that SPF trains, with the ratio ${recipe.sparse.ratio}`]
       : []),
-    ...(adapter.classifier === undefined ? [] : [`Head     ${headOf(adapter.classifier, data.labels.length)}`]),
+    ...(adapter.classifier === undefined ? [] : [`Head     ${headOf(adapter.classifier, recipe.labels.length)}`]),
     rows,
     ...fields,
   );
   if (data.truncated > 0)
     lines.push(
-      `         ${plural(data.truncated, 'example is', 'examples are')} truncated to ${data.maxTokens} tokens`,
+      `         ${plural(data.truncated, 'example is', 'examples are')} truncated to ${recipe.maxTokens} tokens`,
     );
-  if (isReadWhole(data)) lines.push('         no text is truncated');
+  if (isReadWhole(recipe)) lines.push('         no text is truncated');
   if (plan.arithmetic)
     lines.push(`Compute  frozen layers in ${integerBits[plan.arithmetic]}-bit integers, the rest in float32`);
   if (plan.arithmetic === 'int8')
@@ -209,28 +202,31 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     lines.push(
       `Privacy  ${describePrivacy(plan.privacy, plan.adapter.from)}`,
       `         ${renderMessage(costSentence(...noise))}`,
-      ...choiceSentences(noise[0], plan.adapter).map((said) => `         ${renderMessage(said)}`),
+      ...choiceSentences(noise[0], { ...adapter, describedLabels: recipe.describedLabels }).map(
+        (said) => `         ${renderMessage(said)}`,
+      ),
     );
-  const { mode, split } = decodePlan(plan);
+  const { split, headFirst } = recipe;
+  const { mode, rounds = 0, aggregation } = recipe.federation ?? {};
   if (split !== undefined)
     lines.push(`Split    ${describeSplit(split, 'en')}`, `         ${reportMessages.en.exchange.readable.states}`);
   if (federation)
     lines.push(
-      `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${decodePlan(plan).mode === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
+      `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(rounds, 'round', 'rounds')}${mode === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${recipe.seed}`,
     );
-  else lines.push(`Plan     ${describeRecipe(plan)}, seed ${plan.seed}`);
-  if (plan.training.headFirst?.words && isForManyLabels(plan.training.headFirst))
+  else lines.push(`Plan     ${describeRecipe(plan)}, seed ${recipe.seed}`);
+  if (headFirst?.words && isForManyLabels(headFirst))
     lines.push(
       '         with this many labels, each gets weights only for its most informative words, also in the TF-IDF baseline',
     );
   if (hasSkewedRounds(plan)) lines.push(`         ${costOfRounds}`);
-  if (!federation && plan.training.headFirst !== undefined && adapter.kind !== 'head')
+  if (!federation && headFirst !== null && recipe.adapter !== 'head')
     lines.push(
-      `         the fine-tuned adapter${plan.training.headFirst.words ? ', combined with the word features,' : ''} is kept unless the validation set favours the linear model`,
+      `         the fine-tuned adapter${headFirst.words ? ', combined with the word features,' : ''} is kept unless the validation set favours the linear model`,
     );
-  if (federation && aggregationNames(federation.aggregation) !== 'mean')
+  if (aggregation && aggregationNames(aggregation) !== 'mean')
     lines.push(
-      `         aggregation: ${renderMessage(aggregationClauses(federation.aggregation, mode === 'steps' ? 'steps' : 'rounds'))}`,
+      `         aggregation: ${renderMessage(aggregationClauses(aggregation, mode === 'steps' ? 'steps' : 'rounds'))}`,
     );
   return lines.map(printable).join('\n');
 }

@@ -42,7 +42,7 @@ export async function descentOf(options: Options, records: LocalRecords): Promis
         continue;
       }
       const id = storedRunOptions(out)?.run ?? auditIdOf(out);
-      await logAncestors(records.log, { kind: 'run', id, rounds: event.plan.federation?.rounds ?? 1 }, parents);
+      await logAncestors(records.log, { kind: 'run', id, rounds: event.plan.recipe.federation?.rounds ?? 1 }, parents);
       yield event;
       for (const message of warnings) yield { kind: 'warning', code: 'earlier-adapter-withdrawn', message };
     }

@@ -2,9 +2,10 @@
 // steps of a hospital that has not started are estimated from the plan until it reports its own total.
 
 import { sumBy } from '../../../common/base/sums.ts';
-import type { RunEvent, RunPlan, Setting } from '../../../common/schemas/results/run-events.ts';
-import { decodePlan, hasServerOptimiser } from '../../../common/schemas/results/decode-plan.ts';
+import type { RunEvent, Setting } from '../../../common/schemas/results/run-events.ts';
+import { hasServerOptimiser, type RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { TimeLeft } from '../../../workflows/runs/plan/time-left.ts';
+import { passesOf } from '../../../common/schemas/recipe.ts';
 
 export type SettingProgress = {
   readonly setting: Setting;
@@ -83,15 +84,15 @@ function expectedSteps(plan: RunPlan | null, setting: Setting, hospitals: Readon
   if (hasSingleOptimiser(plan, setting)) return known;
   // The linear stage decides the epochs of a local-only model, so the hospitals that have started are a better guide than the plan.
   const startedRows = sumBy(federation.hospitals, ({ id, examples }) => (hospitals.has(id) ? examples : 0));
-  if (setting === 'localOnly' && plan.training.headFirst && startedRows > 0)
+  if (setting === 'localOnly' && plan.recipe.headFirst && startedRows > 0)
     return Math.round((known * sumBy(federation.hospitals, ({ examples }) => examples)) / startedRows);
-  const passes = decodePlan(plan).totalEpochs;
+  const passes = passesOf(plan.recipe);
   // With DP-SGD the plan fixes each hospital's number of steps. Local-only training does not use DP-SGD.
   const noisy = setting === 'federated' ? plan.privacy?.parties : undefined;
   return federation.hospitals
     .filter((hospital) => !hospitals.has(hospital.id))
     .reduce(
-      (sum, { id, examples }) => sum + (noisy?.[id]?.steps ?? Math.ceil(examples / plan.training.batchSize) * passes),
+      (sum, { id, examples }) => sum + (noisy?.[id]?.steps ?? Math.ceil(examples / plan.recipe.batch) * passes),
       known,
     );
 }

@@ -77,7 +77,7 @@ export function pageOfRun(
   const { summary, plan, confusion } = record;
   if (plan === null) throw failureFor('run-nothing-to-export', 'nothingToReport');
   const { data } = plan;
-  const { labels } = data;
+  const { labels } = plan.recipe;
   const kind = summary.trial !== null ? 'trial' : data.fields['dataset'] === undefined ? 'sample' : 'own';
   const named = (list: readonly string[]): string[] =>
     kind === 'sample' ? list.map((label) => sampleWords[language][label] ?? label) : [...list];
@@ -100,7 +100,7 @@ export function pageOfRun(
     // Withdrawals apply only to registered datasets, not to the sample or to test runs.
     takenOut: kind === 'own' ? takenOutOf(certificates, summary.id) : [],
     server: null,
-    adapter: plan.adapter,
+    adapter: plan.recipe,
     version: productVersion(),
   });
 }
@@ -171,12 +171,7 @@ export function pageOfStudy(
     left: leftOf(study, sent?.relayTotal ?? 0, wanted !== null),
     takenOut: isRegistered ? takenOutOf(certificates, run) : [],
     model: { name: model.name, sha256: model.sha256 },
-    adapter: {
-      kind: recipe.adapter,
-      rank: recipe.rank,
-      virtualTokens: recipe.virtualTokens,
-      ...(recipe.dora === true ? { dora: true as const } : {}),
-    },
+    adapter: recipe,
     trainedNumbers: null,
     maxTokens: isReadWhole(recipe) ? null : recipe.maxTokens,
     seed: recipe.seed,

@@ -101,12 +101,12 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
     const profile = await readProfile(join(folder, 'adapter'));
     const datasetTask = runs().summary(id).task ?? undefined;
     const run = await openStoredRun(folder, optionsOf(runs().expectIdle(id), folder, { ...surroundings, datasetTask }));
-    const { task, labels } = run.plan.data;
+    const { task, labels } = run.plan.recipe;
     const { checkpoint, session, initial, parameters } = run;
     return {
       task,
       labels,
-      ...askedReading(task, { sidecar: run.plan.data, published: null, definition: run.definition }),
+      ...askedReading(task, { sidecar: run.plan.recipe, published: null, definition: run.definition }),
       masking: run.plan.data.masking ?? null,
       profile,
       decoding: run.decoding,

@@ -1,6 +1,7 @@
 // Supplies the run-specific content of the model card for a run's adapter. runs/release/model-card.ts writes the card.
 
-import type { Metrics, RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { Metrics } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import type { RunSummary } from '../../../common/schemas/results/run-record.ts';
 import { adapterWithTargets } from '../../../reports/adapter-name.ts';
 import { combinedBy } from '../../../reports/run/run-view.ts';
@@ -18,7 +19,8 @@ type RunFacts = {
 };
 
 export function runCardContent({ summary, plan, round, metrics }: RunFacts): CardContent {
-  const { federation, data, model, seed } = plan;
+  const { federation, data, model, recipe } = plan;
+  const { seed, maxTokens, window } = recipe;
   const combined = combinedBy({ plan, say: reportMessages.en });
   const isFinished = summary.state === 'finished';
   const result = resultOfRun(plan, summary);
@@ -53,10 +55,10 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
         lines: bullets([
           `Run: ${summary.id}, seed ${seed}`,
           `Base model: ${model.name}, SHA-256 of its weights \`${model.sha256}\``,
-          `Adapter: ${adapterWithTargets(plan.adapter)}; ${plan.adapter.trainableParameters} trained parameters`,
+          `Adapter: ${adapterWithTargets(plan)}; ${plan.adapter.trainableParameters} trained parameters`,
           ...(federation === null ? [] : [`Rounds: ${round}, data partition ${federation.partition}`]),
           ...(combined === null ? [] : [`Aggregation: ${combined}`]),
-          `Text length: at most ${data.maxTokens} tokens${data.window === undefined ? '' : `, in windows of at most ${data.window} tokens whose logits are pooled`}`,
+          `Text length: at most ${maxTokens} tokens${window === undefined ? '' : `, in windows of at most ${window} tokens whose logits are pooled`}`,
         ]),
         fromRows: bullets([
           `Data: ${data.name}, SHA-256 \`${data.sha256}\`; ${data.train} training, ${data.validation} validation and ${data.test} test rows`,

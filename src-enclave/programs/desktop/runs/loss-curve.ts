@@ -15,7 +15,7 @@ export class LossCurve {
   readonly #losses: { readonly training: number; validation: number | null }[] = [];
 
   apply(event: RunEvent): void {
-    if (event.kind === 'started') this.#isGenerative = isGenerative(event.plan.data.task);
+    if (event.kind === 'started') this.#isGenerative = isGenerative(event.plan.recipe.task);
     if (!this.#isGenerative || !('setting' in event) || event.setting !== 'train') return;
     if (event.kind === 'step') {
       this.#steps = event.steps;

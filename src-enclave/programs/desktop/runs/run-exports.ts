@@ -64,10 +64,10 @@ async function measureAgain(
   const { definition, parameters, decision } = loadAdapter(folder, checkpoint.config);
   const flat = flatParameters(definition.layout, parameters);
   if (options.isOfFormerSample === true) return null;
-  const reading = { labels: plan.data.labels, isForEvaluation: true };
+  const reading = { labels: plan.recipe.labels, isForEvaluation: true };
   const { dataset } = await openChosenData(options, 'evaluate', openDataset, reading);
   const { examples } = dataset;
-  const { texts } = encodeExamples(examples.test, checkpoint.tokenizer(), checkpoint.config, plan.data);
+  const { texts } = encodeExamples(examples.test, checkpoint.tokenizer(), checkpoint.config, plan.recipe);
   return (
     await evaluateModel(session, texts, evaluatorOf(dataset), flat, evaluationBatch, undefined, undefined, decision)
   ).metrics;

@@ -3,7 +3,8 @@
 
 import { sumOf } from '../../../common/base/sums.ts';
 import { privacySummaryOf } from '../../../common/schemas/dp/dp-plan.ts';
-import type { RunEvent, RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { noLinks } from '../../../common/schemas/results/run-links.ts';
 import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../../common/schemas/results/run-record.ts';
 import { RunHistory } from '../../../reports/run-history.ts';
@@ -28,7 +29,7 @@ const nothing: Counts = { points: 0, roundRows: 0, warnings: 0 };
 
 /** Returns the share of the most frequent label among the training rows of all hospitals, or null if there are no labels. */
 function majorityShareOf(plan: RunPlan): number | null {
-  const counts = plan.data.labels.map((_, label) =>
+  const counts = plan.recipe.labels.map((_, label) =>
     sumOf((plan.federation?.hospitals ?? []).map(({ labelCounts }) => labelCounts[label] ?? 0)),
   );
   const all = sumOf(counts);
@@ -66,12 +67,12 @@ export class RunFold {
       model: plan === null || (plan.model.name === 'model' && !/[\\/]/.test(model ?? '')) ? model : plan.model.name,
       dataset: plan?.data.name ?? dataset,
       rows: plan === null ? null : plan.data.train + plan.data.validation + plan.data.test,
-      task: plan?.data.task ?? null,
-      adapter: plan?.adapter.kind ?? adapter,
-      rank: plan === null ? rank : plan.adapter.rank,
+      task: plan?.recipe.task ?? null,
+      adapter: plan?.recipe.adapter ?? adapter,
+      rank: plan === null ? rank : plan.recipe.adapter === 'lora' ? plan.recipe.rank : null,
       method,
       hospitals: plan === null ? hospitals : (plan.federation?.hospitals.length ?? 0),
-      rounds: plan === null ? rounds : (plan.federation?.rounds ?? 0),
+      rounds: plan === null ? rounds : (plan.recipe.federation?.rounds ?? 0),
       roundsDone,
       ...epochs,
       ...(participation && { participation }),

@@ -5,12 +5,13 @@ import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { HospitalNow, RunNow } from '../../../common/schemas/results/run-record.ts';
 import type { EventOf, RunHistory } from '../../../reports/run-history.ts';
 import { TimeLeft } from '../../../workflows/runs/plan/time-left.ts';
-import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
+import { modeOf } from '../../../common/schemas/results/run-plan.ts';
+import { roundsOf } from '../../../common/schemas/recipe.ts';
 
 /** True for the round of the linear stage. Hospitals report their contribution to it with the first of many sums. */
 function isLinearRound({ plan }: RunHistory, round: number): boolean {
-  const decoded = plan && decodePlan(plan);
-  return round === 1 && decoded?.mode === 'steps' && decoded.linear !== undefined;
+  const federation = plan?.recipe.federation;
+  return round === 1 && federation?.mode === 'steps' && federation.linear !== undefined;
 }
 
 const hasSent = (told: RunHistory, round: number, hospital: string): boolean =>
@@ -24,7 +25,7 @@ function phaseOf(told: RunHistory, isLocal: boolean): Pick<RunNow, 'phase' | 'ro
   if (plan === null) return { phase: 'preparing', round };
   if (result !== null) return { phase: 'saving', round };
   if (plan.federation === null) return { phase: told.test === null ? 'training' : 'saving', round };
-  const { hospitals, rounds, compare } = plan.federation;
+  const [{ hospitals, compare }, rounds] = [plan.federation, roundsOf(plan.recipe)];
   const shared = { setting: 'federated', hospital: null, round } as const;
   const isTested = told.isMeasured({ ...shared, split: 'test' });
   if (!isTested && !told.isMeasured({ ...shared, split: 'validation' }))
@@ -139,12 +140,12 @@ export class RunPlace {
     if (setting !== 'federated' || round === null) return;
     // The event counts steps across all rounds, but the user is shown those of the current round.
     const { plan } = this.#history;
-    const aRound = Math.round(steps / (plan?.federation?.rounds ?? 1));
+    const aRound = Math.round(steps / (plan?.recipe.federation?.rounds ?? 1));
     const { before = (round - 1) * aRound, ahead = steps - before - aRound } = event;
     const own = { step: step - before, steps: steps - before - ahead };
     if (hospital === null) return this.#serverTrains(own, nowMs);
     // In synchronous training all hospitals take every step, so no single one is shown as working.
-    const isTogether = plan !== null && decodePlan(plan).mode === 'steps';
+    const isTogether = plan !== null && modeOf(plan) === 'steps';
     this.#now = { ...this.#now, ...own, ...(isTogether ? { hospital: null, isTogether } : {}) };
     this.#trains(hospital, own, { loss, seconds }, nowMs);
   }

@@ -16,7 +16,7 @@ import { defineModel, initialParameters } from '../run-model.ts';
 import { classTarget } from '../../../ml/model/objectives/objective.ts';
 import { timeStep } from '../../../federation/local/time-step.ts';
 import { embeddedModels } from '../../../ml/model/built-in.ts';
-import { integersSchema } from '../../../common/schemas/results/run-events.ts';
+import { integersSchema } from '../../../common/schemas/results/run-plan.ts';
 
 /** The maximum distance between the GPU's and the CPU's float32 gradients, relative to their norm. */
 const tolerance = 0.01;

@@ -17,7 +17,7 @@ import {
   type Integers,
   type PreciseArithmetic,
   type RunPlan,
-} from '../../../common/schemas/results/run-events.ts';
+} from '../../../common/schemas/results/run-plan.ts';
 import { maxStepBytes, programBytes } from '../../../ml/training/batching/step-memory.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { initialParameters } from '../run-model.ts';

@@ -9,7 +9,7 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
-import type { MaskMode } from '../../../common/schemas/results/run-events.ts';
+import type { MaskMode } from '../../../common/schemas/results/run-plan.ts';
 import { layerWeights } from '../../../ml/training/batching/step-memory.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import type { ThreadChoice } from '../../../common/options/threads.ts';

@@ -11,7 +11,7 @@ import type { Accelerators } from '../../host/accelerator-host.ts';
 import { withInt8Rows } from '../../../ml/model/weights/int8-store.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { plainReading } from '../../../common/options/reading.ts';
-import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../../common/schemas/results/run-plan.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
 import { batchInputs } from '../../../ml/training/batching/collate.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';

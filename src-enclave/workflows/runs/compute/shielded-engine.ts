@@ -12,7 +12,7 @@ import type { Accelerators } from '../../host/accelerator-host.ts';
 import type { AuditLog } from '../../../security/ledger/audit-log.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { auditName, type AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
-import type { MaskMode } from '../../../common/schemas/results/run-events.ts';
+import type { MaskMode } from '../../../common/schemas/results/run-plan.ts';
 import { openPlainEngine, type OpenEngine } from './run-engine.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 

@@ -38,7 +38,7 @@ function comparable(
   texts: readonly EncodedText[],
   decision: Decision | null,
 ): Float32Array {
-  const logitOf = expectDefined(kindOf(plan.data.task).logitOf, 'a task that labels whole texts');
+  const logitOf = expectDefined(kindOf(plan.recipe.task).logitOf, 'a task that labels whole texts');
   const { probabilities } = evaluator.judge(logits, texts, decision);
   return Float32Array.from(
     probabilities.flatMap((row) =>
@@ -49,7 +49,7 @@ function comparable(
 
 function assignFolds({ texts, plan }: PreparedRun) {
   const all = [...texts.train, ...texts.validation, ...texts.test];
-  return { all, folds: foldsOf(all, expectDefined(plan.training.folds, 'folds'), plan.seed) };
+  return { all, folds: foldsOf(all, expectDefined(plan.folds, 'folds'), plan.recipe.seed) };
 }
 
 function splitIntoFolds({ all, folds }: ReturnType<typeof assignFolds>) {
@@ -68,9 +68,8 @@ export type FoldedOptions = TrainOptions & { readonly foldsIfFew?: number };
 export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: FoldedOptions): PreparedRun {
   const { plan, registered } = prepared;
   if (registered !== null && isActivelySampled(registered.card)) return prepared;
-  if (folds === undefined || plan.training.headFirst === undefined || fewCasesWarnings(prepared).length === 0)
-    return prepared;
-  return { ...prepared, plan: { ...plan, training: { ...plan.training, folds } } };
+  if (folds === undefined || plan.recipe.headFirst === null || fewCasesWarnings(prepared).length === 0) return prepared;
+  return { ...prepared, plan: { ...plan, folds } };
 }
 
 /** Runs the remaining folds and journals each one. All texts must already have gone through the run's frozen model. */

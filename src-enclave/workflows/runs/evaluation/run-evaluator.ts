@@ -35,7 +35,7 @@ export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
 
 /** Returns the outcome of fine-tuning. It is undefined for the linear extractor, and if a kept linear stage does not record it. */
 export function fineTuningOf({ plan, definition }: PreparedRun, trained: Trained): FineTuning | undefined {
-  if (linearForm(plan.data)) return undefined;
+  if (linearForm(plan.recipe)) return undefined;
   const hasLinearStage = trained.logits !== undefined;
   const outcome = trained.fineTuning ?? (trained.isTuned || !hasLinearStage ? 'kept' : undefined);
   return outcomeFor(definition.parameters.length === definition.headParameterNames.size, outcome);
@@ -62,7 +62,7 @@ export class RunEvaluator {
   ): Promise<Judgement> {
     const { session, texts, labels, evaluator, plan } = this.#prepared;
     const chosen = evenlySpread(texts[split], limit);
-    if (evaluator.judgeLinear && linearForm(plan.data))
+    if (evaluator.judgeLinear && linearForm(plan.recipe))
       return await evaluator.judgeLinear(words, chosen, { signal: this.#signal, onHeartbeat: this.#onHeartbeat });
     if (logits !== undefined) return evaluator.judge(await logits(chosen), chosen, decision);
     const judging = [evaluationBatch, this.#signal, this.#onHeartbeat, decision] as const;

@@ -11,7 +11,7 @@ import { readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import type { EvaluateOptions } from '../../../common/options/run-options.ts';
 import { consentOptions } from '../../../common/options/table.ts';
-import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
 import { resemblesRunSplit } from '../../../migrations/run-split.ts';

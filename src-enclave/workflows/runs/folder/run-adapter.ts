@@ -11,7 +11,8 @@ import type { Decision } from '../../../common/schemas/results/decision.ts';
 import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
 import type { Masking } from '../../../common/schemas/datasets/masking.ts';
 import { readingOf, type Reading } from '../../../common/options/reading.ts';
-import type { RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
+import type { Task } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { trainedDecoding } from '../../../common/options/decoding.ts';
 import { maskingOfStudy } from '../../../common/schemas/study/model-inputs.ts';
 import type { StudyTerms } from '../../../common/schemas/study/study.ts';
@@ -53,7 +54,8 @@ export async function saveRunAdapter(
   decision: Decision | null = null,
 ): Promise<void> {
   const facts = {
-    ...plan.data,
+    ...plan.recipe,
+    masking: plan.data.masking,
     lineage,
     decoding,
     modelSha256: plan.model.sha256,

@@ -11,7 +11,8 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { asFailure, hasCode, type Failure, type Phrase } from '../../../common/base/failure.ts';
 import { isLockFile, takeFolder, type FolderLock } from '../../../common/base/folder-lock.ts';
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
-import { planSchema, type RunEvent, type RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { identifierCheckVersion } from '../../../data/identifiers/identifier-class.ts';
 import { renderReport } from '../../../reports/run/render-report.ts';
 import { readEvents } from '../../../reports/read-events.ts';
@@ -23,6 +24,9 @@ import { sealFolder } from '../../../common/base/sealed-folders.ts';
 import { failureFor, failureMessage, phrase, terminalOr } from '../../../common/i18n/failure-messages.ts';
 import { isPlainInRun } from '../../../security/storage/plain-files.ts';
 import { migrateRunOptions } from '../../../migrations/run.ts';
+import { migratePlan } from '../../../migrations/plan.ts';
+import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
+import { jsonOrNull } from '../../../common/base/json.ts';
 
 const writing = (path: string): string => `writing the run folder ${path}`;
 
@@ -228,7 +232,8 @@ function comparable({ data: { masking: _masking, ...data }, ...plan }: RunPlan):
 export async function readRunPlan(path: string): Promise<RunPlan> {
   const file = join(path, 'plan.json');
   try {
-    return planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+    const options = await readTextIfThere(join(path, 'options.json'));
+    return migratePlan(JSON.parse(await readFile(file, 'utf8')), jsonOrNull(options ?? '') ?? {});
   } catch (error) {
     throw failureFor('run-invalid', 'runPlanDamaged', { path }, { cause: asFailure(error, `reading ${file}`) });
   }

@@ -2,7 +2,6 @@
 // adapter of a centralised run. No training data is read, and the run's folder is not modified.
 
 import { trainingComputing } from '../compute/model-computing.ts';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Failure } from '../../../common/base/failure.ts';
 import { failureFor, failureWith, phrase } from '../../../common/i18n/failure-messages.ts';
@@ -17,7 +16,7 @@ import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { trainedDecoding } from '../../../common/options/decoding.ts';
 import { maskingOfRunOptions } from '../../../migrations/adapter.ts';
-import { planSchema, type RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
 import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
 import { unpackModel } from '../../../ml/training/linear/published-model.ts';
@@ -32,7 +31,7 @@ import { sparseOf } from '../../../ml/recipe/recipe.ts';
 import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
-import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
+import { readRunPlan } from './run-folder.ts';
 
 export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly checkpoint: Checkpoint;
@@ -46,14 +45,6 @@ export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly round: number;
   dispose(): Promise<void>;
 };
-
-async function readPlan(folder: string): Promise<RunPlan> {
-  try {
-    return planSchema.parse(JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')));
-  } catch (error) {
-    throw failureFor('run-invalid', 'planDamaged', {}, { cause: error });
-  }
-}
 
 function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
   return failureWith(
@@ -72,7 +63,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
   const state = entry === null ? null : decodeRunState(entry.bytes, deltasOfRun(folder));
   const round = state?.shared?.round ?? 0;
   if (state === null || (round === 0 && !state.isFinished)) throw nothingToExport(given);
-  const saved = await readPlan(folder);
+  const saved = await readRunPlan(folder);
   const { options } = await chosenOptions(given);
   const masking = saved.data.masking ?? maskingOfRunOptions(options);
   const plan = masking === null ? saved : { ...saved, data: { ...saved.data, masking } };
@@ -85,10 +76,9 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
   try {
     if (checkpoint.sha256() !== plan.model.sha256)
       throw failureFor('adapter-mismatch', 'otherBaseModel', { name: plan.model.name });
-    const { task, labels, tagger } = plan.data;
-    const { split, frozenLayers } = decodePlan(plan);
+    const { task, labels, tagger, split, frozenLayers } = plan.recipe;
     const base = { ...sparseOf(options), split, frozenLayers };
-    const shared = state.shared && unpackModel(state.shared.adapter, wordColumns(plan.data));
+    const shared = state.shared && unpackModel(state.shared.adapter, wordColumns(plan.recipe));
     const { definition, parameters: adapter } =
       shared === null
         ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
@@ -110,7 +100,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       engineThreads(options, checkpoint.config),
     );
     const session = new ModelSession(definition, executor);
-    const initial = initialParameters(definition, plan.seed, checkpoint);
+    const initial = initialParameters(definition, plan.recipe.seed, checkpoint);
     await startPrefix(session, checkpoint.tokenizer(), initial);
     const parameters = flatParameters(definition.layout, adapter);
     return {
@@ -124,7 +114,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       parameters,
       decision: readDecision(join(folder, 'adapter'), labels.length) ?? shared?.decision ?? null,
       decoding: responds(task) ? storedDecoding(folder, plan) : undefined,
-      round: shared === null ? (plan.federation?.rounds ?? 0) : round,
+      round: shared === null ? (plan.recipe.federation?.rounds ?? 0) : round,
       dispose,
     };
   } catch (error) {
@@ -134,7 +124,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
 }
 
 /** An unfinished simulation has no adapter yet, so its plan decides. */
-function storedDecoding(folder: string, { data, training }: RunPlan): StoredRun['decoding'] {
+function storedDecoding(folder: string, { recipe }: RunPlan): StoredRun['decoding'] {
   const sidecar = readSidecar(join(folder, 'adapter'));
-  return sidecar === null ? trainedDecoding({ ...data, decoding: training.decoding }) : sidecar.decoding;
+  return sidecar === null ? trainedDecoding(recipe) : sidecar.decoding;
 }

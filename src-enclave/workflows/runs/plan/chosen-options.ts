@@ -9,10 +9,10 @@ import { splitBeside } from '../run-data.ts';
 import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts';
 import { consentOptions } from '../../../common/options/table.ts';
 import { flagOf } from '../../../common/options/option.ts';
-import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { isBuiltInModel, isDistilledModel } from '../../../common/options/built-in-models.ts';
 import { newRunId, runsFolder, reserveRunFolder } from '../folder/run-names.ts';
-import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
+import { linearStageOf } from '../../../common/schemas/recipe.ts';
 
 /** Options that control where and how a run executes, not what it computes. They may differ when a run is resumed. */
 const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);
@@ -115,11 +115,11 @@ export async function planToKeep(options: Options): Promise<RunPlan | null> {
 
 /** Returns true if the run fits word models that it could do without. The linear extractor consists of nothing else. */
 export const hasWordModels = (plan: RunPlan): boolean =>
-  plan.data.form === undefined && decodePlan(plan).linear?.words === true;
+  plan.recipe.form === undefined && linearStageOf(plan.recipe)?.words === true;
 
 function withoutWordModels(plan: RunPlan): RunPlan {
   if (!hasWordModels(plan)) return plan;
   const copy = structuredClone(plan);
-  for (const stage of [copy.training.headFirst, decodePlan(copy).linear]) if (stage) stage.words = false;
+  for (const stage of [copy.recipe.headFirst, linearStageOf(copy.recipe)]) if (stage) stage.words = false;
   return copy;
 }

@@ -2,11 +2,12 @@
 // predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
 import { defaultHyperparameters } from '../../../common/options/default-hyperparameters.ts';
-import type { AdapterKind, RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
+import type { AdapterKind, Task } from '../../../common/schemas/results/run-events.ts';
+import { modeOf, areEpochsOpen, type RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { planTuning } from '../../../ml/training/linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../../../ml/training/scale-to-dataset.ts';
 import { currentTuningPolicy } from '../../../common/options/tuning-policy.ts';
-import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
+import { passesOf } from '../../../common/schemas/recipe.ts';
 
 /** The stages in the order in which a run reaches them. */
 export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
@@ -95,20 +96,20 @@ export function expectedWork(shape: RunShape): Work {
 
 /** Derives the shape of a run from its plan. @param isLocal True if each hospital also trains a local-only model. */
 export function shapeOfPlan(plan: RunPlan, isLocal: boolean): RunShape {
-  const { data, training, federation } = plan;
-  const { mode, frozenLayers, totalEpochs: passes, areEpochsOpen } = decodePlan(plan);
+  const { data, recipe, federation } = plan;
+  const [mode, passes, { frozenLayers }] = [modeOf(plan), passesOf(recipe), recipe];
   return {
-    task: data.task,
-    adapter: plan.adapter.kind,
+    task: recipe.task,
+    adapter: recipe.adapter,
     train: data.train,
     heldOut: data.validation + data.test,
     // A plan does not say how long its texts are, but only long ones are planned with a single pass.
-    isLong: data.window !== undefined && passes === 1,
-    isHeadFirst: training.headFirst !== undefined,
+    isLong: recipe.window !== undefined && passes === 1,
+    isHeadFirst: recipe.headFirst !== null,
     // A plan does not record the model's number of layers, so a split model is assumed to train a third of them.
     trainedShare: mode === 'split' || frozenLayers > 0 ? 1 / 3 : 1,
-    passes: areEpochsOpen ? null : passes,
-    folds: training.folds ?? 0,
+    passes: areEpochsOpen(plan) ? null : passes,
+    folds: plan.folds ?? 0,
     federation: federation && { hospitals: federation.hospitals.length, local: isLocal, compare: federation.compare },
   };
 }

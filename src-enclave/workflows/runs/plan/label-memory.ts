@@ -3,7 +3,7 @@
 import { failureFor, phrase, quantity } from '../../../common/i18n/failure-messages.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../../common/schemas/recipe.ts';
 import { formatBytes } from '../../../reports/format.ts';
 import { maxFittedWeights } from '../../../ml/training/linear/many-labels/sizes.ts';
 

@@ -4,7 +4,7 @@ import { bufferBytes } from '../../../common/base/memory.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { weightBytes } from '../../../ml/model/weights/weight-bytes.ts';
-import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../../common/schemas/results/run-plan.ts';
 import { bytesPerParameter } from '../../../common/schemas/results/suggested-models.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { largestBytes, programBytes, stepBytes, tokensWithin } from '../../../ml/training/batching/step-memory.ts';

@@ -6,7 +6,8 @@ import type { HeadConfig, ModelDefinition } from '../../../ml/model/model-defini
 import { generalModel, isClinicalClassifier } from '../../../common/options/built-in-models.ts';
 import { supports } from '../../../common/schemas/tasks/index.ts';
 import type { ModelFacts, RecipeOptions } from '../../../ml/recipe/facts.ts';
-import { askedFrozenLayers, statedSettings, type Recipe } from '../../../ml/recipe/recipe.ts';
+import { askedFrozenLayers, statedSettings } from '../../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../../common/schemas/recipe.ts';
 import { hasLinearHead } from '../../../ml/training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../../../ml/training/head-first/head-plan.ts';
 import { defineModel, expectCut, initialParameters, openNamedModel } from '../run-model.ts';

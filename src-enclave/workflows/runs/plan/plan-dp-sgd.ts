@@ -13,12 +13,12 @@ import type {
   PlannedPrivacy,
   WantedPrivacy,
 } from '../../../common/schemas/dp/dp-plan.ts';
-import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { textsByPerson } from '../../../ml/training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../../ml/training/dp/dp-recipe.ts';
 import type { SiteNoise } from '../../../federation/local/site-noise.ts';
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../../common/schemas/recipe.ts';
 
 /** The name of the party that adds the noise in split training, where the server trains the layers after the cut. */
 const serverParty = 'server';

@@ -1,12 +1,12 @@
 // Computes the number of optimiser steps in a run.
 
-import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import { modeOf, batchOf, type RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { meanSteps } from '../../../ml/training/batching/fitting-batch.ts';
-import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
+import { passesOf } from '../../../common/schemas/recipe.ts';
 
 /** Returns the hospitals if each trains locally in rounds. Returns null if one optimiser trains on all rows. */
 export function trainingHospitals(plan: RunPlan): NonNullable<RunPlan['federation']>['hospitals'] | null {
-  return decodePlan(plan).mode === 'rounds' ? (plan.federation?.hospitals ?? null) : null;
+  return modeOf(plan) === 'rounds' ? (plan.federation?.hospitals ?? null) : null;
 }
 
 /**
@@ -14,7 +14,7 @@ export function trainingHospitals(plan: RunPlan): NonNullable<RunPlan['federatio
  * weighted by their rows.
  */
 export function stepsOf(plan: RunPlan): number {
-  const { data, training } = plan;
+  const { data } = plan;
   const rowsOfEach = trainingHospitals(plan)?.map(({ examples }) => examples) ?? [data.train];
-  return decodePlan(plan).totalEpochs * meanSteps(rowsOfEach, training.batchSize);
+  return passesOf(plan.recipe) * meanSteps(rowsOfEach, batchOf(plan));
 }

@@ -122,7 +122,7 @@ async function measureCost(
 ): Promise<RunCost> {
   const since = performance.now();
   const { train, test } = texts;
-  const steps = { batch, steps: samples, seed: plan.seed };
+  const steps = { batch, steps: samples, seed: plan.recipe.seed };
   const step = await timeSteps({ session, texts: train, initial }, steps, signal);
   const testLengths = test.map(({ ids }) => ids.length);
   const evaluated = spread(chosen(test, planEvaluation(testLengths, evaluationBatch)), samples);
@@ -162,7 +162,7 @@ export async function withinBudget(
       federation: { ...expectDefined(prepared.recipe.federation, 'federation'), rounds },
     };
     return {
-      prepared: { ...prepared, recipe, plan: { ...prepared.plan, federation: { ...federation, rounds } } },
+      prepared: { ...prepared, recipe, plan: { ...prepared.plan, recipe } },
       options: { ...options, rounds },
       warnings: [
         { code: 'rounds-shortened', message, note: { code: 'rounds-shortened', args: { rounds, planned: asked } } },

@@ -1,6 +1,7 @@
 // Builds the warnings that are shown before a run starts or early in it. None of them stops the run.
 
-import type { Metrics, RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { Metrics } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { plannedNoise, sizeSentence } from '../../../common/schemas/dp/noise-costs.ts';
 import { remarks } from '../../../common/i18n/en/findings.ts';
 import { renderMessage, sentence } from '../../../common/i18n/sentence.ts';
@@ -29,6 +30,7 @@ import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 import { isLinearProbe } from '../../../ml/training/head-first/frozen-model.ts';
 import type { WarningCode } from '../../../common/schemas/results/warning-code.ts';
+import { roundsOf } from '../../../common/schemas/recipe.ts';
 
 export type RunWarning = { readonly code: WarningCode; readonly message: string; readonly note?: CodedNote };
 
@@ -63,8 +65,8 @@ export const unfinishedWarnings: Readonly<Record<Unfinished, string>> = {
 };
 
 /** @param positions The longest sequence that the model can read. */
-function truncationWarning({ data }: RunPlan, positions: number): RunWarning {
-  const { truncated, train, validation, test, maxTokens, truncation, task } = data;
+function truncationWarning({ data, recipe }: RunPlan, positions: number): RunWarning {
+  const [{ truncated, train, validation, test }, { maxTokens, truncation, task }] = [data, recipe];
   const all = train + validation + test;
   const isAtLimit = isGenerative(task) && maxTokens >= positions;
   const sentences = [
@@ -83,9 +85,9 @@ function truncationWarning({ data }: RunPlan, positions: number): RunWarning {
 }
 
 function stepsOfEach(plan: RunPlan): string {
-  const { training, federation } = plan;
+  const { recipe } = plan;
   const steps = (trainingHospitals(plan) ?? []).map(({ examples }) =>
-    Math.round((federation?.rounds ?? 1) * training.epochs * Trainer.stepsPerEpoch(examples, training.batchSize)),
+    Math.round(roundsOf(recipe) * recipe.epochs * Trainer.stepsPerEpoch(examples, recipe.batch)),
   );
   const [least, most] = [Math.min(...steps), Math.max(...steps)];
   return least === most
@@ -115,7 +117,7 @@ export function fewCasesWarnings({
   plan,
   registered = null,
 }: Pick<PreparedRun, 'texts' | 'labels' | 'plan'> & Partial<Pick<PreparedRun, 'registered'>>): readonly RunWarning[] {
-  const args = plan.training.folds === undefined ? fewCasesIn(texts, labels) : null;
+  const args = plan.folds === undefined ? fewCasesIn(texts, labels) : null;
   if (args === null) return [];
   // Cross-validation is not suggested if active learning chose the training rows, because they are not a random sample.
   const hasFolds = registered === null || !isActivelySampled(registered.card);
@@ -128,7 +130,7 @@ export async function longRunWarnings(
   { plan, definition, texts, computing }: Pick<PreparedRun, 'plan' | 'definition' | 'texts' | 'computing'>,
   options: Computer & { readonly local?: boolean },
 ): Promise<readonly RunWarning[]> {
-  if (linearForm(plan.data)) return [];
+  if (linearForm(plan.recipe)) return [];
   const windows = windowCount(texts.train) / texts.train.length;
   const shape = { ...shapeOfPlan(plan, options.local ?? false), windows };
   const isReadOnce = isLinearProbe(definition) && (shape.isHeadFirst || plan.privacy !== undefined);
@@ -157,7 +159,7 @@ export function warningsOf({
   if (
     plan.privacy === undefined &&
     !dataNotes.some(({ code }) => code === 'rows-drawn') &&
-    !linearForm(plan.data) &&
+    !linearForm(plan.recipe) &&
     trainingHospitals(plan) !== null &&
     Math.round(stepsOf(plan)) < fewSteps
   )

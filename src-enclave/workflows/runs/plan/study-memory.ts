@@ -3,7 +3,7 @@
 
 import { arenaBudget } from '../../../ml/engine/wasm/plan/fitting-plan.ts';
 import type { ModelConfig } from '../../../ml/model/config.ts';
-import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../../common/schemas/results/run-plan.ts';
 import {
   keptTokenBytes,
   maxKeptTokens,

@@ -1,11 +1,12 @@
 // Estimates a run's remaining time from the work left in its plan and its speed over roughly the last half minute. Times are those at which
 // the events were received.
 
-import type { RunEvent, RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import type { RunEnd } from '../../../common/schemas/results/run-record.ts';
 import { expectedWork, shapeOfPlan, stages, type Stage, type Work } from './expected-work.ts';
 import type { EventOf } from '../../../reports/run-history.ts';
-import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
+import { linearStageOf } from '../../../common/schemas/recipe.ts';
 
 type Place = { readonly stage: Stage; readonly share: number };
 
@@ -26,11 +27,11 @@ function placeOfStep(plan: RunPlan, { setting, hospital, round, step, steps }: E
   const share = step / steps;
   if (setting === 'localOnly' || setting === 'centralised')
     return { stage: setting, share: shareOfTurns(plan, hospital, share) };
-  if (plan.federation === null || round === null) return { stage: 'training', share };
-  const { rounds, headSteps } = plan.federation;
-  const { mode, linear } = decodePlan(plan);
+  const { federation } = plan.recipe;
+  if (federation === null || round === null) return { stage: 'training', share };
+  const [{ mode, rounds }, linear] = [federation, linearStageOf(plan.recipe)];
   // Steps that train only the head take almost no time.
-  const quick = linear ? 0 : (headSteps?.steps ?? 0);
+  const quick = linear ? 0 : (federation.steps?.head?.steps ?? 0);
   if (mode === 'steps') return { stage: 'training', share: Math.max(0, step - quick) / Math.max(1, steps - quick) };
   return {
     stage: 'training',

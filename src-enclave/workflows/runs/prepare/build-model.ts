@@ -1,6 +1,6 @@
 // The fourth stage of preparing a run. It defines the adapter and the head, sets their first values, and plans differential privacy.
 
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../../common/schemas/recipe.ts';
 import { startRunFromDescriptions } from '../label-descriptions.ts';
 import { beginFrom } from '../plan/earlier-adapter.ts';
 import { expectLabelMemory } from '../plan/label-memory.ts';
@@ -21,8 +21,7 @@ export async function buildModel(
   { texts, textsByHospital }: EncodedData,
   chosen: Recipe,
 ) {
-  const withLabels = { ...chosen, labels: [...labels] };
-  const definition = defineRecipeModel(checkpoint, withLabels, published);
+  const definition = defineRecipeModel(checkpoint, chosen, published);
   const federation = federationOf(options);
   if (federation) expectSendable(definition, federation);
   if (federation && saved === null && options.out !== null) await expectDeltaRoom(definition, federation, options.out);
@@ -32,7 +31,7 @@ export async function buildModel(
   const described = await startRunFromDescriptions(options, saved, {
     checkpoint,
     definition,
-    recipe: withLabels,
+    recipe: chosen,
     initial,
   });
   const recipe = described?.recipe ?? chosen;

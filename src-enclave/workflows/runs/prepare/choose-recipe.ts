@@ -4,7 +4,6 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { dataFactsOf } from '../../../ml/recipe/facts.ts';
 import { withModelTargets } from '../../../ml/recipe/model-targets.ts';
 import { resolveRecipe } from '../../../ml/recipe/resolve.ts';
-import { recipeOfRun } from '../../../ml/recipe/stored.ts';
 import { withPooling } from '../choose-pooling.ts';
 import { trainingComputing } from '../compute/model-computing.ts';
 import { withDefaultCut } from '../plan/choose-cut.ts';
@@ -12,6 +11,7 @@ import { defineAskedModel, modelFactsOf } from '../plan/model-facts.ts';
 import type { EncodedData } from './encode-data.ts';
 import type { RunData } from './read-data.ts';
 import { federationOf, foldsOf, type RunRequest } from './run-request.ts';
+import { withReading } from '../../../common/schemas/recipe.ts';
 
 /** Returns the model as the user asked for it, and the options with the defaults that depend on the base model and the task. */
 export function askedModel({ options, checkpoint }: RunRequest, { dataset, published }: RunData) {
@@ -36,8 +36,9 @@ export async function chooseRecipe(
     options.resume.kind === 'again' ? null : saved,
   );
   const settings = { ...asked.settings, reading };
+  // A run that is repeated after a withdrawal may have other labels, and another form.
   const { recipe, proposal } = saved
-    ? { recipe: recipeOfRun(saved, options), proposal: null }
+    ? { recipe: { ...withReading(saved.recipe, reading), labels: [...settings.classes] }, proposal: null }
     : resolveRecipe(
         settings,
         await modelFactsOf(checkpoint, settings, asked.definition, computing.engine),

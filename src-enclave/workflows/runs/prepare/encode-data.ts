@@ -48,7 +48,7 @@ function virtualHospitals(options: SimulateOptions, dataset: TaskDataset, train:
 function readingFor({ options, saved }: RunRequest, { labels, form }: TaskDataset, model: ModelDefinition): Reading {
   if (saved === null || options.resume.kind === 'again')
     return chooseReading({ ...options, classes: labels, form }, model);
-  return { ...readingOf(saved.data), ...(form && { form }) };
+  return { ...readingOf(saved.recipe), ...(form && { form }) };
 }
 
 export type EncodedData = Awaited<ReturnType<typeof encodeData>>;

@@ -2,7 +2,7 @@
 
 import type { DataNote } from '../../../common/i18n/note-messages.ts';
 import type { Decoding } from '../../../common/schemas/results/generation-metrics.ts';
-import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import type { OpenDataset } from '../../../data/registry/dataset-access.ts';
 import type { DatasetLeakage } from '../../../data/rows/leakage/dataset-leakage.ts';
 import type { TaskDataset } from '../../../data/rows/task-data.ts';
@@ -10,7 +10,7 @@ import type { Computing } from '../../../ml/engine/choose-engine.ts';
 import type { Executor } from '../../../ml/engine/executor.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import type { TextTokenizer } from '../../../ml/model/tokenizer/text-tokenizer.ts';
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import type { Recipe } from '../../../common/schemas/recipe.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { Evaluator } from '../../../ml/training/evaluation/evaluation.ts';
 import type { Proposal } from '../../../ml/training/federated/recommend-mode.ts';

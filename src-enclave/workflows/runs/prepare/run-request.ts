@@ -1,7 +1,7 @@
 // What every stage of preparing a run starts from.
 
 import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
-import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { FederationOptions } from '../../../ml/recipe/facts.ts';
 import type { DataControls } from '../run-data.ts';

@@ -13,7 +13,7 @@ import { withoutPlaceholder } from '../../../ml/model/adapters/head-only.ts';
 import { weightsFileName } from '../../../ml/model/adapters/revealing-files.ts';
 import { floatTensors, readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
 import { parentHashOf, withParents, type Lineage } from '../../../common/schemas/results/provenance.ts';
-import { planSchema } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { testRunStudy } from '../../../common/schemas/results/test-run.ts';
 import { unrecordedLineage } from '../../../migrations/adapter.ts';
 import { linearFolder } from '../folder/run-adapter.ts';
@@ -21,6 +21,7 @@ import { appFiles } from '../folder/run-folder.ts';
 import { runNameFile } from '../study-permit.ts';
 import { trainingOfRun } from './trainings.ts';
 import { foldedSchema, trainedTensors } from '../../../ml/model/adapters/folded-lora.ts';
+import { migratePlan } from '../../../migrations/plan.ts';
 
 /** Returns null if the file is missing. An unreadable file is an error, because it may be the one that marks a test run. */
 function textIn(folder: string, name: string): string | null {
@@ -76,10 +77,18 @@ function parentAt(path: string, from: string | undefined, visited: readonly stri
   }
 }
 
+function planIn(run: string): RunPlan | null {
+  try {
+    return migratePlan(jsonIn(run, 'plan.json'));
+  } catch {
+    return null;
+  }
+}
+
 /** Derives the lineage from the plan and options of a run. Returns null if the folder holds no run. */
 function lineageOfRunFolder(run: string, visited: readonly string[]): Lineage | null {
-  const [plan, options] = [planSchema.safeParse(jsonIn(run, 'plan.json')).data, storedRunOptions(run)];
-  if (plan === undefined || options === null) return null;
+  const [plan, options] = [planIn(run), storedRunOptions(run)];
+  if (plan === null || options === null) return null;
   const training = trainingOfRun(plan, {
     run: options.run,
     isSample: !options.data,

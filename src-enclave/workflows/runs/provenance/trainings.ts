@@ -3,7 +3,7 @@
 import { termsHash } from '../../../security/channel/invitation.ts';
 import { formerLettersFile, sampleOfFile, type SampleName } from '../../../common/schemas/datasets/samples.ts';
 import type { Lineage, PrivacyUnit, Training } from '../../../common/schemas/results/provenance.ts';
-import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import { isUnattested } from '../../../common/schemas/study/unattested.ts';
 

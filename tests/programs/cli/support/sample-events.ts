@@ -1,28 +1,23 @@
 // The events of a small simulation, valid by the schema of common/schemas/results/run-events.ts.
 
-import type {
-  Metrics,
-  RunEvent,
-  RunPlan,
-  RunResult,
-} from '../../../../src-enclave/common/schemas/results/run-events.ts';
+import type { Metrics, RunEvent, RunResult } from '../../../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunPlan } from '../../../../src-enclave/common/schemas/results/run-plan.ts';
 import { planIn, simulateEvents } from '../../../support/run-events.ts';
+import { changedPlan } from '../../../support/federation/changed-terms.ts';
 
 type StepEvent = Extract<RunEvent, { kind: 'step' }>;
 
 const plan = planIn(simulateEvents());
 
 export const samplePlan: RunPlan = {
-  ...plan,
+  ...changedPlan(plan, {}, { rounds: 2 }),
   data: { ...plan.data, train: 800, validation: 200, test: 600 },
   federation: {
     hospitals: [
       { id: 'north', examples: 32, labelCounts: [16, 16] },
       { id: 'south', examples: 64, labelCounts: [32, 32] },
     ],
-    rounds: 2,
     partition: 'dirichlet:0.5',
-    aggregation: 'fedavg',
     compare: false,
   },
 };
