@@ -28,7 +28,7 @@ const flags = {
   arithmetic: 'float32',
 };
 /** These rates bypass the flags, because a rate that the user sets is never lowered. */
-const tooFast = { learningRate: 30, headLearningRate: 30, open: [] };
+const tooFast = { learningRate: 10, headLearningRate: 10, open: [] };
 
 beforeAll(async () => {
   await writeTinyModel(flags.model);
