@@ -121,7 +121,11 @@ export function imageConfig(kind: 'server' | 'full', folder: string): InlineConf
     // Only our programs act when they are loaded, so a module whose exports are unused stays out of the measured code.
     treeshake: { moduleSideEffects: (id: string) => (id.includes('src-enclave') ? false : undefined) },
   };
-  return mergeConfig(config, { resolve: { preserveSymlinks: true }, build: { outDir: folder, rolldownOptions } });
+  const alias = kind === 'server' ? [{ find: './catalogues.ts', replacement: './server-catalogues.ts' }] : [];
+  return mergeConfig(config, {
+    resolve: { preserveSymlinks: true, alias },
+    build: { outDir: folder, rolldownOptions },
+  });
 }
 
 /** A hospital's process with its workers, or the office's process. The app's programs share chunks, so this is built only for inspection. */

@@ -33,6 +33,7 @@ const layers: readonly (readonly string[])[] = [
   ['workflows/simulation'],
   ['programs/support', 'programs/bench'],
   ['programs/hospital'],
+  ['programs/simulation'],
   // The server's entry point runs `cloister serve`, and `cloister policy` measures the server's image.
   ['programs/{server,cli}'],
   ['programs/office'],

@@ -103,7 +103,7 @@ const noLiteralFailure = {
         context.report({
           node,
           message:
-            'The app cannot translate this message. Take it from the catalogue with failureFor or failureMessage, or with sharedFailure in code that a server runs.',
+            'The app cannot translate this message. Take it from the catalogue with failureFor or failureMessage, or with failureFor in code that a server runs.',
         });
     }
     return { NewExpression: check, CallExpression: check };

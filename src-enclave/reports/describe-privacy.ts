@@ -3,14 +3,13 @@
 
 import { gaussianAttackAccuracy } from '../common/schemas/dp/gaussian-noise.ts';
 import { formatIn } from '../common/i18n/number-format.ts';
-import { report } from '../common/i18n/en/report.ts';
-import { messagesIn } from '../common/i18n/sentence.ts';
+import { messagesOf } from '../common/i18n/sentence.ts';
 import { attackAccuracyPercent, type PlannedPrivacy, type WantedPrivacy } from '../common/schemas/dp/dp-plan.ts';
 import type { ReportMessages } from './report-messages.ts';
 
 const { epsilon: written } = formatIn('en');
 // The hospital's process imports this file, and does not need the German report.
-const english: ReportMessages['people'] = messagesIn<typeof report.people>(report.people, 'en');
+const english: ReportMessages['people'] = messagesOf('report').en.people;
 
 /** Describes a run's guarantee. If the run starts from an earlier adapter (`from`), its ε alone does not cover the finished model. */
 export function describePrivacy(privacy: PlannedPrivacy, from: string | undefined, say = english): string {

@@ -1,13 +1,11 @@
 // Provides the run report's text in each language, and the phrases that other reports and the terminal share with it.
 
-import { report as de } from '../common/i18n/de/report.ts';
-import { report as en } from '../common/i18n/en/report.ts';
 import { formatIn } from '../common/i18n/number-format.ts';
 import type { ResultLanguage } from '../common/i18n/result-numbers.ts';
-import { messagesIn } from '../common/i18n/sentence.ts';
+import { messagesOf } from '../common/i18n/sentence.ts';
 import type { Split } from '../common/schemas/recipe.ts';
 
-export const reportMessages = { en: messagesIn<typeof en>(en, 'en'), de: messagesIn<typeof en>(de, 'de') };
+export const reportMessages = messagesOf('report');
 export type ReportMessages = typeof reportMessages.en;
 
 export const quoted = (text: string, language: ResultLanguage): string => reportMessages[language].quoted({ text });

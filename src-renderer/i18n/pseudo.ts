@@ -1,7 +1,7 @@
 // Generates the pseudo-locale by accenting every letter, lengthening the text by 40% and wrapping it in brackets. Text without brackets was
 // not translated, and text without its closing bracket was truncated.
 
-import type { TextTree, Texts } from './texts.ts';
+import type { Tree } from '../../src-main/contract/index.ts';
 
 const accents: Readonly<Record<string, string>> = {
   a: 'á', b: 'ƀ', c: 'ç', d: 'ð', e: 'é', f: 'ƒ', g: 'ĝ', h: 'ĥ', i: 'î', j: 'ĵ', k: 'ķ', l: 'ļ', m: 'ɱ',
@@ -32,8 +32,7 @@ export function pseudo(text: string): string {
   return `[${accented.join('')}${filler === '' ? '' : ` ${filler}`}]`;
 }
 
-export function pseudoTree<Tree extends TextTree>(tree: Tree): TextTree & Partial<Texts<Tree>>;
-export function pseudoTree(tree: TextTree): TextTree {
+export function pseudoTree(tree: Tree): Tree {
   return Object.fromEntries(
     Object.entries(tree).map(([key, value]) => [key, typeof value === 'string' ? pseudo(value) : pseudoTree(value)]),
   );

@@ -11,8 +11,7 @@ import {
   type ResultLanguage,
   type Tree,
 } from '../../src-main/contract/index.ts';
-import { de } from './de/index.ts';
-import { en } from './en/index.ts';
+import { de, en } from '../../src-main/contract/screen-texts.ts';
 import { languageOf, type Locale } from './locale.ts';
 import { pseudoTree } from './pseudo.ts';
 

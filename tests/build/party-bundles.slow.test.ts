@@ -24,6 +24,7 @@ import {
   type StudyChanges,
 } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { catalogues } from '../../src-enclave/common/i18n/server-catalogues.ts';
 
 const names = (...lines: readonly string[]): readonly string[] => lines.flatMap((line) => line.split(' '));
 
@@ -107,6 +108,17 @@ describe('the server’s bundle', () => {
     expect(contents.files.filter((file) => /\/i18n\/(de\/|en\/index)/.test(file))).toEqual([]);
     expect(contents.lines).toBeLessThanOrEqual(68_000);
     expect(contents.packages.length).toBeLessThanOrEqual(30);
+  });
+
+  it('has the text of every failure that it can throw', () => {
+    const code = readdirSync(folder)
+      .map((file) => readFileSync(join(folder, file), 'utf8'))
+      .join('');
+    const calls = code.matchAll(/(?<!function )\b(?:failureFor\("[\w-]+",|failureMessage\()([^{});]*)/g);
+    const keys = [...calls].flatMap(([, chosen = '']) => [...chosen.matchAll(/"(\w+)"/g)].map(([, key]) => key ?? ''));
+    const known = new Set(Object.keys(catalogues.en.failures).map((key) => key.replace(/_\w+$/, '')));
+    expect(keys.length).toBeGreaterThan(50);
+    expect(keys.filter((key) => !known.has(key))).toEqual([]);
   });
 
   it('contains the init process and exactly the workers that it can start', () => {

@@ -33,6 +33,6 @@ it('describes a run from its events alone as from its folder', async () => {
 it('takes from the options what the plan did not record', () => {
   const stored: unknown = JSON.parse(readFileSync(join(folderOf('rounds'), 'plan.json'), 'utf8'));
   const dpSgd = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
-  const options = { targets: ['q'], readsMean: true, pooling: 'cls', dpSgd };
+  const options = { targets: ['q'], readsMean: true, pooling: 'first', dpSgd };
   expect(migratePlan(stored, options).recipe).toMatchObject(options);
 });

@@ -5,7 +5,7 @@ import { findMain } from '../../src-enclave/reports/run/findings.ts';
 import { renderReport } from '../../src-enclave/reports/run/render-report.ts';
 import { viewRun } from '../../src-enclave/reports/run/run-view.ts';
 import { planIn, simulateEvents, trainEvents } from '../support/run-events.ts';
-import { changedPlan } from '../support/federation/changed-terms.ts';
+import { changedPlan, type RecipeChange } from '../support/federation/changed-terms.ts';
 
 const without = (events: readonly RunEvent[], ...kinds: readonly RunEvent['kind'][]): RunEvent[] =>
   events.filter((event) => !kinds.includes(event.kind));
@@ -227,14 +227,9 @@ describe('renderReport', () => {
       'Adapters were exchanged in each round. Hospitals sent 3.6 MB',
       'krum:1',
     ],
+    [{ steps: {} }, '1,179 gradients', 'Hospitals sent 3.6 MB of gradients', 'gradients are averaged at every step'],
     [
-      { together: 'steps' },
-      '1,179 gradients',
-      'Hospitals sent 3.6 MB of gradients',
-      'gradients are averaged at every step',
-    ],
-    [
-      { split: { cut: 3, format: 'fp16', noise: 0 } },
+      { recipe: { split: { cut: 3, format: 'fp16', noise: 0 } } },
       'hidden states of their texts',
       'Hospitals sent 3.6 MB of hidden states',
       'the server trains on the hidden states',
@@ -242,7 +237,7 @@ describe('renderReport', () => {
   ] as const)('says what hospitals sent in the training mode %j', (how, ...sentences) => {
     const events = simulateEvents().map((event) =>
       event.kind === 'started' && event.plan.federation !== null
-        ? { ...event, plan: { ...event.plan, federation: { ...event.plan.federation, ...how } } }
+        ? { ...event, plan: changedPlan(event.plan, {}, how) }
         : event,
     );
     const page = renderReport(events);
@@ -263,20 +258,18 @@ describe('renderReport', () => {
   });
 
   it('states what text can be recovered from, where the model was split, and whether the run sent anything', () => {
-    const pageOf = (how: object, more: object = {}): string => {
+    const pageOf = (how: RecipeChange, more: object = {}): string => {
       const [started, ...rest] = simulateEvents();
       if (started?.kind !== 'started' || started.plan.federation === null) throw new TypeError('no simulation');
-      const plan = { ...started.plan, ...more, federation: { ...started.plan.federation, ...how } };
+      const plan = { ...changedPlan(started.plan, {}, how), ...more };
       return renderReport([{ ...started, plan }, ...rest]);
     };
-    const split = pageOf({ split: { cut: 1, format: 'fp16', noise: 0.5 } });
+    const split = pageOf({ recipe: { split: { cut: 1, format: 'fp16', noise: 0.5 } } });
     expect(split).toContain('Nearly every word can be recovered from hidden states.');
     expect(split).toContain('1 layer at the hospitals, the rest on the server; hidden states as fp16, with noise 0.5');
-    expect(pageOf({ together: 'steps' })).toContain(
-      'Text can be reconstructed from the gradients of a small number of rows.',
-    );
+    expect(pageOf({ steps: {} })).toContain('Text can be reconstructed from the gradients of a small number of rows.');
     const privacy = { epsilon: 8, delta: 1e-5, isByPerson: true, mostLength: 1, rightGuesses: 0.7, parties: {} };
-    const hidden = pageOf({ together: 'steps' }, { privacy });
+    const hidden = pageOf({ steps: {} }, { privacy });
     expect(hidden).not.toContain('Text can be reconstructed');
     expect(hidden).toContain('with local-only training and without differential privacy.');
     expect(hidden).toContain('Only the federated model was trained with differential privacy.');

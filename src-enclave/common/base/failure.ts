@@ -83,20 +83,10 @@ export const failureCodes = [
 ] as const;
 export type FailureCode = (typeof failureCodes)[number];
 
-/** A key of the message catalogue with its arguments. common/i18n/failure-messages.ts builds and renders it. */
-export type Phrase<Code = string> = {
-  readonly code: Code;
-  readonly args?: Readonly<Record<string, Wording<Code>>> | undefined;
-};
+/** A message as it is stored or sent, whose code may come from another release. common/i18n builds and renders it. */
+export type Phrase = { readonly code: string; readonly args?: Readonly<Record<string, Wording>> | undefined };
 /** An argument of a message. A list is joined with commas unless a format says otherwise, and false or null items are left out. */
-export type Wording<Code = string> =
-  | string
-  | number
-  | false
-  | null
-  | undefined
-  | Phrase<Code>
-  | readonly Wording<Code>[];
+export type Wording = string | number | false | null | undefined | Phrase | readonly Wording[];
 
 /** A failure's message as English text for the terminal, and as a sentence of the catalogue, which the app words and translates. */
 export type FailureMessage = { readonly text: string; readonly sentence: Phrase };

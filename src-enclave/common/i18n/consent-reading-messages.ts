@@ -14,12 +14,14 @@ import {
   ownIdKind,
 } from '../schemas/datasets/patient-consent.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { messagesOf, renderMessage, sentence } from './sentence.ts';
+import { messagesOf, renderMessage, sentence, type Sentence } from './sentence.ts';
 
 export const consentReadingWords = messagesOf('consentReading');
 
-export const doubtSentence = (doubt: ConsentFindings['doubts'][number]) =>
-  sentence(`consentReading.doubts.${doubt.kind}`, doubt);
+export const doubtSentence = (doubt: ConsentFindings['doubts'][number]): Sentence => ({
+  code: `consentReading.doubts.${doubt.kind}`,
+  args: doubt,
+});
 
 export const sayReadingDoubts = (
   { doubts }: Pick<ConsentFindings, 'doubts'>,

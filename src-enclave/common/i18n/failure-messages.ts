@@ -1,6 +1,5 @@
 // Builds failures from the catalogue, and words them for the app. A failure's message is the English text for the terminal, and its sentence
-// is the same message as a key with arguments. The catalogue's index does not list these sections, and code that a server runs must use
-// shared-failure.ts instead of this file.
+// is the same message as a code with arguments. Code that a server runs may use only the messages of en/shared-failures.ts.
 //
 // A remedy names a flag in the terminal, and a field or button in the app. It either refers to en/controls.ts, which has both names, or the
 // message has a second wording whose key ends in `_terminal`.
@@ -14,34 +13,24 @@ import {
   type Wording,
 } from '../base/failure.ts';
 import type { FailureRecord } from '../schemas/results/run-record.ts';
-import { failures as de } from './de/failures.ts';
-import { failures as en } from './en/failures.ts';
-import type { ArgumentsIn, KeyIn } from './message.ts';
+import { catalogues } from './catalogues.ts';
+import type { Catalogue } from './en/index.ts';
+import { sentence, type ArgumentsOf, type KeyIn } from './message.ts';
 import type { DataNote } from './note-messages.ts';
 import { render, renderCode } from './render.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { catalogues } from './sentence.ts';
 
-const texts = {
-  en: { language: 'en', catalogue: { ...catalogues.en, failures: en } },
-  de: { language: 'de', catalogue: { ...catalogues.de, failures: de } },
-} as const;
+const textsIn = (language: ResultLanguage) => ({ language, catalogue: catalogues[language] });
 
-export type FailureKey = KeyIn<typeof en>;
+export type FailureKey = KeyIn<Catalogue['failures']>;
 /** The arguments that the message of a key needs. */
-export type ArgumentsOf<Key extends FailureKey> = ArgumentsIn<typeof en, Key>;
-
-/** Returns a message, or a part of one that another message takes as an argument. */
-export function phrase<Key extends FailureKey>(key: Key, ...args: ArgumentsOf<Key>): Phrase;
-export function phrase(key: string, args: Phrase['args'] = {}): Phrase {
-  return { code: `failures.${key}`, args };
-}
+export type FailureArguments<Key extends FailureKey> = ArgumentsOf<`failures.${Key}`>;
 
 /** Returns a failure whose message is the catalogue's English text for the key. */
 export function failureFor<Key extends FailureKey>(
   code: FailureCode,
   key: Key,
-  ...rest: [...ArgumentsOf<Key>, options?: FailureOptions]
+  ...rest: [...FailureArguments<Key>, options?: FailureOptions]
 ): Failure;
 export function failureFor(code: FailureCode, key: string, args: Phrase['args'] = {}, options?: FailureOptions) {
   return failureWith(code, { code: `failures.${key}`, args }, options);
@@ -54,7 +43,7 @@ export const failureWith = (code: FailureCode, said: Phrase, options?: FailureOp
 const messageWith = (said: Phrase): FailureMessage => ({ text: inEnglish(said), sentence: sentenceOf(said) });
 
 /** Returns the message for a failure that other code builds, such as `orFail` or a subclass of `Failure`. */
-export function failureMessage<Key extends FailureKey>(key: Key, ...args: ArgumentsOf<Key>): FailureMessage;
+export function failureMessage<Key extends FailureKey>(key: Key, ...args: FailureArguments<Key>): FailureMessage;
 export function failureMessage(key: string, args: Phrase['args'] = {}): FailureMessage {
   return messageWith({ code: `failures.${key}`, args });
 }
@@ -107,20 +96,20 @@ export function notesPhrase([note, ...others]: readonly DataNote[]): Wording {
     return [name, ids.map((id) => ({ code: `sourceKinds.${id}` }))];
   });
   const first = terminalOr(note.message, { code: `notes.${note.code}`, args: Object.fromEntries(args) });
-  return others.length === 0 ? first : phrase('both', { first, second: notesPhrase(others) });
+  return others.length === 0 ? first : sentence('failures.both', { first, second: notesPhrase(others) });
 }
 
 /** Renders a message for the terminal. */
-export const inEnglish = (said: Wording): string => render(said, { ...texts.en, isTerminal: true });
+export const inEnglish = (said: Wording): string => render(said, { ...textsIn('en'), isTerminal: true });
 
 function isKnown(part: Wording): boolean {
   if (typeof part !== 'object' || part === null) return true;
   if (!('code' in part)) return part.every(isKnown);
-  return renderCode(part.code, {}, texts.en) !== null && Object.values(part.args ?? {}).every(isKnown);
+  return renderCode(part.code, {}, textsIn('en')) !== null && Object.values(part.args ?? {}).every(isKnown);
 }
 
 /** Returns the app's wording of a failure. Returns null if it has no sentence that this version knows, so that `detail` must be shown. */
-export function translatedFailure({ sentence }: FailureRecord, language: ResultLanguage): string | null {
-  if (sentence === undefined || !isKnown(sentence)) return null;
-  return render(language === 'en' ? sentence : without(englishOnly, sentence), texts[language]);
+export function translatedFailure({ sentence: said }: FailureRecord, language: ResultLanguage): string | null {
+  if (said === undefined || !isKnown(said)) return null;
+  return render(language === 'en' ? said : without(englishOnly, said), textsIn(language));
 }

@@ -8,7 +8,7 @@ import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '.
 import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictMessages } from './verdict-messages.ts';
 import { writtenLines } from './generation-messages.ts';
 import { labelMessages, sayLabelled, sayWeakLabels } from './label-messages.ts';
-import { messagesOf, renderMessage, sentence as sentenceOf } from './sentence.ts';
+import { messagesOf, renderMessage, type Sentence } from './sentence.ts';
 import { sayForms } from './form-messages.ts';
 import { sayKept } from './kept-messages.ts';
 import { sayLeakage } from './leakage-messages.ts';
@@ -31,7 +31,7 @@ type Verdict = Exclude<Finding['kind'], 'none'> | 'ranked' | 'unclear' | 'perple
 function verdictText(verdict: Verdict, values: Values, language: ResultLanguage): VerdictText {
   const args = { advice: texts[language].advice, ...values };
   const say = (part: keyof VerdictText): string =>
-    renderMessage(sentenceOf(`finding.${verdict}.${part}`, args), language);
+    renderMessage({ code: `finding.${verdict}.${part}`, args } satisfies Sentence, language);
   return { sentence: say('sentence'), detail: say('detail') };
 }
 

@@ -5,12 +5,13 @@ import type { FormFigures, Metrics } from '../schemas/results/metrics.ts';
 import type { Field } from '../schemas/tasks/fields/form.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
-import { sentence, messagesOf, type Argument, type Sentence } from './sentence.ts';
+import { sentence, messagesOf, type Sentence } from './sentence.ts';
+import type { Wording } from '../base/failure.ts';
 
 export const formMessages = messagesOf('forms');
 
 /** Describes a field's type, as in "number in kg" or "female, male". */
-export function typeSentence(field: Field): Argument {
+export function typeSentence(field: Field): Wording {
   if (field.type === 'category') return field.options.map(({ label }) => label);
   return field.type === 'number' && field.unit
     ? sentence('forms.inUnit', { unit: field.unit })

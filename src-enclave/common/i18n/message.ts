@@ -1,4 +1,4 @@
-// Builds translatable messages as `{ code, args }`. This file loads no catalogue, so code that a server runs can import it.
+// Builds translatable messages as `{ code, args }`. The compiler checks their codes and arguments against the English catalogue.
 
 import type { Phrase, Wording } from '../base/failure.ts';
 import type { Catalogue } from './en/index.ts';
@@ -10,18 +10,12 @@ export type Names<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
   : never;
 /** The messages of a section. A message can have several templates: for singular and plural, or for the terminal. */
 export type KeyIn<Section> = Exclude<Stem<keyof Section & string>, `${string}_terminal`>;
-type NamesIn<Section, Key extends string> =
-  | Names<Section[keyof Section & (Key | `${Key}_${'one' | 'other' | 'terminal'}`)]>
-  | (Key extends keyof Section ? never : 'count');
-/** The arguments that the templates of a message need. */
-export type ArgumentsIn<Section, Key extends string> = [NamesIn<Section, Key>] extends [never]
-  ? [args?: Readonly<Record<string, never>>]
-  : [args: Readonly<Record<NamesIn<Section, Key>, Wording>>];
 
+type CodeOf<Key extends string> = Key extends `${infer Both}_terminal` ? Both : Stem<Key>;
 /** Pairs the code of each message in a tree with the names of its arguments. */
 type Entries<Tree, Path extends string = ''> = {
   [Key in keyof Tree & string]: Tree[Key] extends string
-    ? [code: `${Path}${Stem<Key>}`, names: Names<Tree[Key]> | (Key extends Stem<Key> ? never : 'count')]
+    ? [code: `${Path}${CodeOf<Key>}`, names: Names<Tree[Key]> | (Key extends Stem<Key> ? never : 'count')]
     : Entries<Tree[Key], `${Path}${Key}.`>;
 }[keyof Tree & string];
 /** The names of the arguments of each message in a catalogue, by its code. */
@@ -32,15 +26,19 @@ export type ArgumentsFor<Name, Value> = [Name] extends [never]
   ? [args?: Readonly<Record<string, Value>>]
   : [args: Readonly<Record<Name & string, Value>> & Readonly<Record<string, Value>>];
 
-export type Code = keyof NamesByCode<Catalogue>;
+type Placeholders = NamesByCode<Catalogue>;
+export type Code = keyof Placeholders;
+export type ArgumentsOf<Of extends Code> = ArgumentsFor<Placeholders[Of], Wording>;
 
 /** A message whose keys the compiler checks against the catalogue. */
-export type Sentence = Phrase<Code>;
-export type Argument = Wording<Code>;
+export type Sentence = Phrase & { readonly code: Code };
 
-export const sentence = (code: Code, args: Sentence['args'] = {}): Sentence => ({ code, args });
+export function sentence<Of extends Code>(code: Of, ...args: ArgumentsOf<Of>): Sentence;
+export function sentence(code: Code, args: Phrase['args'] = {}): Sentence {
+  return { code, args };
+}
 
 /** Joins parts with semicolons. */
-export const clauses = (...parts: readonly Argument[]): Sentence => sentence('values.clauses', { parts });
+export const clauses = (...parts: readonly Wording[]): Sentence => sentence('values.clauses', { parts });
 /** Joins parts with full stops. */
-export const sentences = (...parts: readonly Argument[]): Sentence => sentence('values.sentences', { parts });
+export const sentences = (...parts: readonly Wording[]): Sentence => sentence('values.sentences', { parts });

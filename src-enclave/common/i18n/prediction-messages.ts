@@ -4,7 +4,7 @@ import type { Catalogue } from './en/index.ts';
 import { formatIn } from './number-format.ts';
 import { unsureBelow, type PredictionSummary } from '../schemas/results/predictions.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { renderMessage, sentence } from './sentence.ts';
+import { renderMessage, sentence, type Sentence } from './sentence.ts';
 
 type Name = keyof Catalogue['predicted'];
 type PredictionText = {
@@ -45,7 +45,8 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     sure: percent(unsureBelow, 0),
     ...(shift && { tokens: shift.tokens, trainedTokens: shift.trainedTokens, similarity: number(shift.similarity, 2) }),
   };
-  const say = (name: Name): string => renderMessage(sentence(`predicted.${name}`, values), language);
+  const say = (name: Name): string =>
+    renderMessage({ code: `predicted.${name}`, args: values } satisfies Sentence, language);
   const when = (isSo: boolean | undefined, name: Name): string[] => (isSo === true ? [say(name)] : []);
   return {
     done: say('done'),

@@ -1,14 +1,15 @@
-// Renders translatable messages (message.ts) from the catalogues in en/ and de/, whose syntax render.ts describes. Code that a server runs
-// must import message.ts and server-messages.ts instead of this file, which loads both catalogues.
+// Renders messages (message.ts) from the catalogue in en/ and de/, whose syntax render.ts describes.
 
-import { de } from './de/index.ts';
-import { en, type Catalogue } from './en/index.ts';
-import type { Argument, Names, Sentence, Stem } from './message.ts';
+import { catalogues } from './catalogues.ts';
+import type { Catalogue } from './en/index.ts';
+import type { Names, Sentence, Stem } from './message.ts';
 import { filled, pluralOf, render, renderCode, type Tree } from './render.ts';
+import type { Wording } from '../base/failure.ts';
 
-export { clauses, sentence, sentences, type Argument, type Code, type Sentence } from './message.ts';
+export { clauses, sentence, sentences, type Code, type Sentence } from './message.ts';
 
-export const catalogues = { en, de };
+export { catalogues };
+
 type Language = keyof typeof catalogues;
 
 const textsIn = (language: Language) => ({ catalogue: catalogues[language], language });
@@ -25,10 +26,10 @@ export const terminalMessageFor = (code: string, args: Sentence['args'] = {}): s
   renderCode(code, args, { ...textsIn('en'), isTerminal: true });
 
 /** Renders a message or an argument as text. Arguments are never parsed as templates, so user-supplied text stays literal. */
-export const renderMessage = (said: Argument, language: Language = 'en', style = ''): string =>
+export const renderMessage = (said: Wording, language: Language = 'en', style = ''): string =>
   render(said, textsIn(language), style);
 
-type Saying<Name extends string> = [Name] extends [never] ? string : (args: Readonly<Record<Name, Argument>>) => string;
+type Saying<Name extends string> = [Name] extends [never] ? string : (args: Readonly<Record<Name, Wording>>) => string;
 type Worded<Part> = {
   readonly [Key in keyof Part as Stem<Key>]: Part[Key] extends string
     ? Saying<Names<Part[Key]> | (Key extends Stem<Key> ? never : 'count')>
@@ -56,16 +57,7 @@ function worded(tree: Tree, language: Language): unknown {
   return Object.fromEntries(entries);
 }
 
-/**
- * Returns a section in which each message with placeholders is a function of its arguments. `Part` is the type of the English section,
- * which must be declared `as const` so that the compiler can check those arguments. The section need not be listed in the catalogue's
- * index, and is then bundled only with the code that imports it.
- */
-export const messagesIn = <Part>(section: Translation<Part> & Tree, language: Language): Worded<Part> =>
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  worded(section, language) as Worded<Part>;
-
-/** Returns a section that the catalogue's index lists, in each language and in the form that `messagesIn` gives it. */
+/** Returns a section in each language, with each message that has placeholders as a function of its arguments. */
 export function messagesOf<Part extends keyof Catalogue>(
   part: Part,
 ): Readonly<Record<Language, Worded<Catalogue[Part]>>> {

@@ -1,7 +1,8 @@
 // Reads the stored values of a registered dataset as those of another form, such as a study's. The dataset may have more fields, and its
 // numbers may be in other units.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { cellReader } from '../../common/schemas/tasks/fields/cells.ts';
 import type { Field, FieldValue, Form } from '../../common/schemas/tasks/fields/form.ts';
 import { findColumn } from '../readers/column-names.ts';
@@ -54,7 +55,7 @@ export function inForm(dataset: TaskDataset, form: Form | undefined = dataset.fo
         throw failureFor('data-invalid', 'fieldInDataset', {
           field: field.name,
           name,
-          problem: englishOr(cell.problem, phrase('unfitValue')),
+          problem: englishOr(cell.problem, sentence('failures.unfitValue')),
         });
       return cell.value;
     };

@@ -3,7 +3,8 @@
 
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { maxDecimals } from '../../common/schemas/tasks/fields/form.ts';
 import { member } from '../readers/tables/json-value.ts';
@@ -162,5 +163,8 @@ export function entriesOfJsonSchema(json: unknown, file: string): readonly Entry
   const root = resolved(json);
   if (typeof root !== 'string' && root.properties) return entriesOf(root.properties, []);
   const cause = typeof root === 'string' ? root : 'must be an object whose "properties" are the fields';
-  throw failureFor('option-invalid', 'schemaInvalid', { name: file, problem: englishOr(cause, phrase('schemaShape')) });
+  throw failureFor('option-invalid', 'schemaInvalid', {
+    name: file,
+    problem: englishOr(cause, sentence('failures.schemaShape')),
+  });
 }

@@ -1,6 +1,7 @@
 // Determines the form of a structured extraction from the user's schema or from the columns of the table, and reads each row's values.
 
-import { englishOr, failureFor, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { unitInLetters } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { checkedForm, type Field, type Form, type SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
 import { formColumn, outcomeOf, unfilled } from '../../common/schemas/tasks/fields/index.ts';
@@ -161,7 +162,7 @@ export async function* readFilledForms(
     options.isEmptyUnknown === true || readers.length === 0 || readers.length >= minFieldsToBeUnfilled;
   // REDCap also exports the boxes of an untouched form as unchecked, so the other fields decide if there are enough of them.
   const ignoresUnchecked = readers.filter(({ isBox }) => !isBox).length >= minFieldsToBeUnfilled;
-  const advice = declared ? '' : phrase('otherFieldType');
+  const advice = declared ? '' : sentence('failures.otherFieldType');
   try {
     for await (const record of readRecords(path, withForm(options, [...heads.values()]), controls)) {
       const { fields, file, line } = record;
@@ -175,7 +176,7 @@ export async function* readFilledForms(
             field: name,
             line: String(line),
             name: file,
-            problem: englishOr(cell.problem, phrase('unfitValue')),
+            problem: englishOr(cell.problem, sentence('failures.unfitValue')),
             advice,
           });
         isUnfilled &&= isBox && cell.value === false ? ignoresUnchecked : written.trim() === '';

@@ -1,6 +1,7 @@
 // Selects the fields of a form from those that a schema declares, and notes each field that is left out.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { checkedForm, maxFields, type Field, type Form } from '../../common/schemas/tasks/fields/form.ts';
 import { type NoteCode, noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { findColumn } from '../readers/column-names.ts';
@@ -86,7 +87,7 @@ export function selectForm(declared: Declared, selection: Selection = {}): Schem
     if (typeof field === 'string')
       throw failureFor('option-invalid', 'fieldDefinition', {
         field: name,
-        problem: englishOr(field, phrase('unusableField')),
+        problem: englishOr(field, sentence('failures.unusableField')),
       });
     if (field.type !== 'number') return field;
     if (field.decimals !== undefined) return { ...field, decimals: field.decimals };

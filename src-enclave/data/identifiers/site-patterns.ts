@@ -4,7 +4,8 @@
 import { RE2JS } from 're2js';
 
 import type { Failure, Phrase } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 
 type SitePatternSource = {
@@ -26,10 +27,10 @@ export function compileSitePattern(source: SitePatternSource): SitePattern {
   const refused = (reason: Phrase, cause?: unknown): Failure =>
     failureFor('option-invalid', 'pattern', { name: source.name, problem: reason }, { cause });
   if (source.pattern.length === 0 || source.pattern.length > maxPatternLength)
-    throw refused(phrase('patternLength', { limit: String(maxPatternLength) }));
+    throw refused(sentence('failures.patternLength', { limit: String(maxPatternLength) }));
   const compiled = compile(source.pattern, refused);
-  if (compiled.programSize() > maxProgramSize) throw refused(phrase('patternComplex'));
-  if (compiled.matcher('').find()) throw refused(phrase('patternEmpty'));
+  if (compiled.programSize() > maxProgramSize) throw refused(sentence('failures.patternComplex'));
+  if (compiled.matcher('').find()) throw refused(sentence('failures.patternEmpty'));
   const find = (text: string): readonly Finding[] => {
     const findings: Finding[] = [];
     const matcher = compiled.matcher(text);
@@ -47,6 +48,6 @@ function compile(pattern: string, refused: (reason: Phrase, cause?: unknown) => 
   try {
     return RE2JS.compile(pattern);
   } catch (error) {
-    throw refused(phrase('patternSyntax'), error);
+    throw refused(sentence('failures.patternSyntax'), error);
   }
 }

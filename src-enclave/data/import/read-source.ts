@@ -30,7 +30,8 @@ import type {
   SourceRecord,
 } from '../readers/source-types.ts';
 import type { Failure, Phrase } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import {
   hasOffsets,
   isGenerative,
@@ -149,7 +150,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     id: options.fields.recordId ?? null,
   };
   if (columns.id !== null && !canBeRecordId(options.fields.columns[columns.id]))
-    throw unfitId(columns.id, phrase('idInUse'));
+    throw unfitId(columns.id, sentence('failures.idInUse'));
   const wanted = [...new Set(Object.values(columns))].filter((name) => name !== null);
   const { secondDetector: second, signal } = options;
   const completed = async (text: string | null, byRules: readonly Finding[] = []): Promise<readonly Finding[]> =>
@@ -221,7 +222,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         const { patientId, person, stored } = patientOf(personSecret, record, columns.person);
         const id = field(columns.id)?.trim() ?? '';
         if (id.length > maxRecordIdLength)
-          throw unfitId(columns.id, phrase('idTooLong', { limit: maxRecordIdLength, row: String(row + 1) }));
+          throw unfitId(columns.id, sentence('failures.idTooLong', { limit: maxRecordIdLength, row: String(row + 1) }));
         yield {
           row,
           ...(id !== '' && { id, place }),

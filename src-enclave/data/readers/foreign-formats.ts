@@ -3,26 +3,26 @@
 import { join } from 'node:path';
 
 import type { Phrase, Wording } from '../../common/base/failure.ts';
-import { phrase } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { invalid } from './source-failure.ts';
 import { openSourceFile, readRange, type SourceFile } from './source-file.ts';
 import type { FolderListing } from './source-folder.ts';
 import { ZipPackage } from './zip-package.ts';
 
-const packed = (kind: Wording): Phrase => phrase('archive', { kind });
+const packed = (kind: Wording): Phrase => sentence('failures.archive', { kind });
 
-const oneLetter = phrase('oneDocument');
+const oneLetter = sentence('failures.oneDocument');
 
-const database = (kind: Phrase): Phrase => phrase('database', { kind });
-const statistics = (kind: string): Phrase => phrase('statistics', { kind });
-const [mails, hl7, dicom] = [phrase('mails'), phrase('hl7'), phrase('dicom')];
+const database = (kind: Phrase): Phrase => sentence('failures.database', { kind });
+const statistics = (kind: string): Phrase => sentence('failures.statistics', { kind });
+const [mails, hl7, dicom] = [sentence('failures.mails'), sentence('failures.hl7'), sentence('failures.dicom')];
 
 const signatures: readonly (readonly [string, Phrase])[] = [
   ['%PDF-', oneLetter],
   ['{\\rtf', oneLetter],
-  ['SQLite format 3\0', database(phrase('sqlite'))],
-  ['\0\x01\0\0Standard ACE DB', database(phrase('access'))],
-  ['\0\x01\0\0Standard Jet DB', database(phrase('access'))],
+  ['SQLite format 3\0', database(sentence('failures.sqlite'))],
+  ['\0\x01\0\0Standard ACE DB', database(sentence('failures.access'))],
+  ['\0\x01\0\0Standard Jet DB', database(sentence('failures.access'))],
   ['$FL2', statistics('SPSS')],
   ['$FL3', statistics('SPSS')],
   ['<stata_dta>', statistics('Stata')],
@@ -41,24 +41,27 @@ const signatures: readonly (readonly [string, Phrase])[] = [
   ['\x28\xB5\x2F\xFD', packed('Zstandard')],
   ['7z\xBC\xAF\x27\x1C', packed('7-Zip')],
   ['Rar!\x1A', packed('RAR')],
-  ['\x89PNG\r\n', phrase('image')],
-  ['\xFF\xD8\xFF', phrase('image')],
-  ['GIF8', phrase('image')],
-  ['II*\0', phrase('image')],
-  ['ARROW1\0\0', phrase('feather')],
-  ['Obj\x01', phrase('avro')],
-  ['\x89HDF', phrase('hdf5')],
-  ['\x7FELF', phrase('program')],
-  ['MZ\x90\0', phrase('program')],
-  ['{"cells"', phrase('notebook')],
-  ['\x1F\x8B', packed(phrase('nestedGzip'))],
+  ['\x89PNG\r\n', sentence('failures.image')],
+  ['\xFF\xD8\xFF', sentence('failures.image')],
+  ['GIF8', sentence('failures.image')],
+  ['II*\0', sentence('failures.image')],
+  ['ARROW1\0\0', sentence('failures.feather')],
+  ['Obj\x01', sentence('failures.avro')],
+  ['\x89HDF', sentence('failures.hdf5')],
+  ['\x7FELF', sentence('failures.program')],
+  ['MZ\x90\0', sentence('failures.program')],
+  ['{"cells"', sentence('failures.notebook')],
+  ['\x1F\x8B', packed(sentence('failures.nestedGzip'))],
 ];
 
 /** Formats that need a pattern rather than a fixed prefix. */
 const patterns: readonly (readonly [RegExp, Phrase])[] = [
-  [/^(?:\xEF\xBB\xBF)?#FORMAT=WebAnno TSV 3/, phrase('webannoAmongTables')],
-  [/^(?:\xEF\xBB\xBF)?\s*(?:#FORMAT=WebAnno|# ?(?:de\.tudarmstadt\.ukp|webanno\.custom)\.)/, phrase('webannoVersion')],
-  [/^\s*\{\s*"(?:%TYPES|%HEADER|%FEATURE_STRUCTURES|_context)"\s*:\s*[[{]/, phrase('casJson')],
+  [/^(?:\xEF\xBB\xBF)?#FORMAT=WebAnno TSV 3/, sentence('failures.webannoAmongTables')],
+  [
+    /^(?:\xEF\xBB\xBF)?\s*(?:#FORMAT=WebAnno|# ?(?:de\.tudarmstadt\.ukp|webanno\.custom)\.)/,
+    sentence('failures.webannoVersion'),
+  ],
+  [/^\s*\{\s*"(?:%TYPES|%HEADER|%FEATURE_STRUCTURES|_context)"\s*:\s*[[{]/, sentence('failures.casJson')],
   [/^From \S+ [^\n]*\d{4}\r?\n[\w-]+:/, mails],
   [
     /^(?:(?:Return-Path|Received|Delivered-To|From|To|Subject|Date|MIME-Version|Message-ID|X-[\w-]+):.*\r?\n(?:[ \t].*\r?\n)*){3}/i,
@@ -70,7 +73,10 @@ const patterns: readonly (readonly [RegExp, Phrase])[] = [
   // The header has optional splash strings, and ends with a tag at byte 456, not counting line breaks (PSPP Developers Guide, "Portable
   // File Header").
   [/^.{0,200}(?:ASCII|EBCDIC) SPSS PORT FILE|^.{456,470}SPSSPORT/s, statistics('SPSS')],
-  [/^\s*(?:(?:--\s+)?--.*dump|(?:CREATE|DROP) (?:TABLE|DATABASE)\b|INSERT INTO\b|PRAGMA foreign_keys)/i, phrase('sql')],
+  [
+    /^\s*(?:(?:--\s+)?--.*dump|(?:CREATE|DROP) (?:TABLE|DATABASE)\b|INSERT INTO\b|PRAGMA foreign_keys)/i,
+    sentence('failures.sql'),
+  ],
 ];
 
 const startBytes = 512;
@@ -101,7 +107,8 @@ export async function refuseForeign(file: SourceFile, head: Buffer): Promise<voi
     throw invalid('aboutFile', { name: file.name, problem: describeOld(file.name) });
   const known = formatOf(start) ?? (/\.dcm$/i.test(file.name) ? dicom : undefined);
   if (known !== undefined) throw invalid('aboutFile', { name: file.name, problem: known });
-  if (isDbase(file.name, head)) throw invalid('aboutFile', { name: file.name, problem: database(phrase('dbase')) });
+  if (isDbase(file.name, head))
+    throw invalid('aboutFile', { name: file.name, problem: database(sentence('failures.dbase')) });
   const isMarkup = /^(?:\xEF\xBB\xBF)?\s*<(?:\?xml|!doctype|html|[A-Z][A-Za-z]+ xmlns|table)/i.test(start);
   if (isMarkup && /\.xls[xm]?$/i.test(file.name)) throw invalid('markupAsExcel', { name: file.name });
   if (isMarkup) throw invalid('markup', { name: file.name });
@@ -112,10 +119,10 @@ const isZip = (start: string): boolean => start.startsWith('PK\x03\x04') || star
 
 /** Describes a file in the Office format from before 2007, which later versions also use for password-protected files. */
 function describeOld(name: string): Phrase {
-  if (/\.doc$/i.test(name)) return phrase('oldWord');
-  if (/\.xls$/i.test(name)) return phrase('oldExcel');
+  if (/\.doc$/i.test(name)) return sentence('failures.oldWord');
+  if (/\.xls$/i.test(name)) return sentence('failures.oldExcel');
   if (/\.msg$/i.test(name)) return mails;
-  return phrase('oldOffice');
+  return sentence('failures.oldOffice');
 }
 
 /**
@@ -139,9 +146,9 @@ async function describeZip(file: SourceFile): Promise<Phrase> {
   if (file.isGzip) return packed('zip');
   const zip = await ZipPackage.open(file.name, file.bytes ?? file.path);
   const type = await zip.smallText('mimetype').finally(() => zip.close());
-  if (type.includes('opendocument.base')) return database(phrase('libreOfficeBase'));
-  if (zip.parts.some((part) => part.startsWith('Index/'))) return phrase('iwork');
-  if (zip.parts.some((part) => part.startsWith('xl/'))) return phrase('binaryWorkbook');
+  if (type.includes('opendocument.base')) return database(sentence('failures.libreOfficeBase'));
+  if (zip.parts.some((part) => part.startsWith('Index/'))) return sentence('failures.iwork');
+  if (zip.parts.some((part) => part.startsWith('xl/'))) return sentence('failures.binaryWorkbook');
   if (zip.parts.some((part) => part.startsWith('word/') || part === 'content.xml')) return oneLetter;
   return packed('zip');
 }

@@ -2,7 +2,8 @@
 // because omitting them could bias the data.
 
 import type { Phrase, Wording } from '../../common/base/failure.ts';
-import { englishOr, inEnglish, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, inEnglish } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { keptRowErrors, maximumBadShare } from './limits.ts';
 import { invalid } from './source-failure.ts';
 import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } from './source-types.ts';
@@ -33,12 +34,13 @@ export class RowLog {
 
   /**
    * Records a bad row.
-   * @param sentence The translatable form of `message`. Without it, translations name only the kind of the problem.
+   * @param said The translatable form of `message`. Without it, translations name only the kind of the problem.
    * @throws Failure data-invalid if bad rows must not be skipped, or if there are too many.
    */
-  reject(file: string, line: number, kind: RowErrorKind, message: string, sentence?: Phrase): void {
-    const general = kind === 'annotation' ? phrase('badAnnotation') : { code: `importProblems.rows.${kind}` };
-    this.#firstProblem ??= englishOr(message, sentence ?? general);
+  reject(file: string, line: number, kind: RowErrorKind, message: string, said?: Phrase): void {
+    const general =
+      kind === 'annotation' ? sentence('failures.badAnnotation') : { code: `importProblems.rows.${kind}` };
+    this.#firstProblem ??= englishOr(message, said ?? general);
     this.#bad++;
     this.#passed++;
     if (this.#kept.length < keptRowErrors) this.#kept.push({ file, line, kind, message });
@@ -124,7 +126,7 @@ export class RowLog {
   }
 
   #places(): Wording {
-    const lines = this.#kept.slice(0, 5).map(({ line }) => phrase('line', { line }));
-    return this.#bad > lines.length ? phrase('andOtherLines', { lines }) : lines;
+    const lines = this.#kept.slice(0, 5).map(({ line }) => sentence('failures.line', { line }));
+    return this.#bad > lines.length ? sentence('failures.andOtherLines', { lines }) : lines;
   }
 }

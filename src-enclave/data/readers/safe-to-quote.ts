@@ -2,7 +2,8 @@
 // for a header and a clinical letter for a label. A value is therefore quoted only if it is short and no identifier is detected in it.
 
 import type { Wording } from '../../common/base/failure.ts';
-import { inEnglish, phrase } from '../../common/i18n/failure-messages.ts';
+import { inEnglish } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 
 export const isSafeToQuote = (word: string): boolean =>
@@ -13,7 +14,7 @@ export function listIfSafe(words: readonly string[]): Wording {
   const told = words.filter(isSafeToQuote).slice(0, 30);
   const others = words.length - told.length;
   const listed = told.length === 0 ? [] : [told.join(', ')];
-  return others === 0 ? listed : [...listed, phrase('andOthers', { others: String(others), count: others })];
+  return others === 0 ? listed : [...listed, sentence('failures.andOthers', { others: String(others), count: others })];
 }
 
 export const quoteIfSafe = (words: readonly string[]): string => inEnglish(listIfSafe(words));

@@ -6,7 +6,7 @@ import { isUtf8 } from 'node:buffer';
 
 import { encode } from 'iconv-lite';
 
-import { phrase } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { currentReaderVersion } from '../../common/schemas/datasets/reader-version.ts';
 import { conversationText, isConversation, messagesIn } from '../rows/conversation.ts';
 import { hasNumberedClasses, isRowExcluded } from './tables/chat-marks.ts';
@@ -87,7 +87,7 @@ export async function* shownRecords(
 /** Both forms are checked, because markup can hide a message, and removing it can destroy the signs of one. @throws Failure data-invalid. */
 function refuseRawMessage({ file, line }: SourceRecord, stored: string, shown: string): void {
   const format = rawMessageIn(stored) ?? (shown === stored ? null : rawMessageIn(shown));
-  if (format !== null) throw invalid('rawMessage', { name: file, line, problem: phrase(format) });
+  if (format !== null) throw invalid('rawMessage', { name: file, line, problem: sentence(`failures.${format}`) });
 }
 
 /** RTF is converted even in a response, because it is how a database stores text, not what its author wrote. */

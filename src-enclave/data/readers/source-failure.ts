@@ -9,11 +9,11 @@ import {
   failureMessage,
   failureWith,
   notesPhrase,
-  phrase,
   quantity,
-  type ArgumentsOf,
   type FailureKey,
+  type FailureArguments,
 } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { maximumColumns } from './limits.ts';
 import type { SourceNote } from './source-types.ts';
 
@@ -29,14 +29,14 @@ export function formatBytes(bytes: number): string {
   return `${bytes} bytes`;
 }
 
-export const invalid = <Key extends FailureKey>(key: Key, ...args: ArgumentsOf<Key>): Failure =>
-  failureWith('data-invalid', phrase(key, ...args));
+export const invalid = <Key extends FailureKey>(key: Key, ...args: FailureArguments<Key>): Failure =>
+  failureWith('data-invalid', sentence(`failures.${key}`, ...args));
 
 export const lineFailure = (name: string, line: number, wrong: Wording): Failure =>
   invalid('atLine', { name, line, problem: wrong });
 
 export function checkColumnCount(name: string, line: number, count: number): void {
-  if (count > maximumColumns) throw lineFailure(name, line, phrase('rowTooWide', { limit: maximumColumns }));
+  if (count > maximumColumns) throw lineFailure(name, line, sentence('failures.rowTooWide', { limit: maximumColumns }));
 }
 
 export const changedWhileRead = (): Failure => invalid('changedWhileRead');
@@ -76,6 +76,7 @@ export class EmptySource extends Failure {
  * @param notes The notes from reading it. If rows were skipped, they explain why none remain.
  */
 export function withoutRows(name: string, notes: readonly SourceNote[]): Failure {
-  if (notes.length === 0) return new EmptySource(name, failureMessage('noRows', { name, why: phrase('onlyHeader') }));
+  if (notes.length === 0)
+    return new EmptySource(name, failureMessage('noRows', { name, why: sentence('failures.onlyHeader') }));
   return failureFor('data-empty', 'noRows', { name, why: notesPhrase(notes) });
 }

@@ -3,7 +3,8 @@
 // ends.
 
 import { Failure, hasCode } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { TaskDataset } from '../rows/task-data.ts';
 import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
@@ -293,7 +294,8 @@ async function openDataset(
       if (run === null) return;
       expectNotStopped(certificate, request);
       // No certificate stops a run if a consent expires, or if a refusal came between its reading and its start.
-      if (hasLostRows) throw failureFor('not-permitted', 'runWithdrawn', { why: phrase('consentEnded', { dataset }) });
+      if (hasLostRows)
+        throw failureFor('not-permitted', 'runWithdrawn', { why: sentence('failures.consentEnded', { dataset }) });
       if (learning !== undefined) await spend(run, learning);
     },
     expectBudget: async (planned) => {
@@ -351,7 +353,7 @@ async function unusedName(wanted: string, { vault, datasets, log }: Registry): P
 /** @param certificate The withdrawal that stopped the run, or null. */
 function expectNotStopped(certificate: string | null, { dataset, kind }: AccessRequest): void {
   if (certificate === null) return;
-  const why = phrase('withdrawn', { dataset, certificate });
+  const why = sentence('failures.withdrawn', { dataset, certificate });
   if (kind !== 'join') throw failureFor('not-permitted', 'runWithdrawn', { why }, { withdrawal: certificate });
   throw failureFor('people-withdrawn', 'studyWithdrawn', { why });
 }

@@ -3,7 +3,8 @@
 
 import { z } from 'zod';
 import { Failure } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { Example, TaskDataset } from '../rows/task-data.ts';
 import {
   datasetCardSchema,
@@ -116,7 +117,7 @@ export class DatasetRegistry {
     if (found === null)
       throw failureFor('dataset-missing', 'datasetMissing', {
         dataset,
-        version: version !== null && phrase('inVersion', { version }),
+        version: version !== null && sentence('failures.inVersion', { version }),
       });
     return found;
   }

@@ -2,7 +2,8 @@
 // to the existing cards, so labels and test runs keep their versions. Stored rows never change, so if the steward marks missed identifiers,
 // only a new, further redacted version is signed, and the labels move to it.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { ContentWriter, wholeContent } from '../import/build-content.ts';
 import { FindingDecisions } from '../import/finding-decisions.ts';
 import { MissedIdentifiers } from '../import/missed-identifiers.ts';
@@ -41,7 +42,7 @@ function unsignedCard(data: HospitalData, dataset: string, atMs: number): Datase
   if (state !== 'ready')
     throw failureFor('not-permitted', 'cannotSign', {
       title: card.title,
-      state: englishOr(state, phrase(`state-${state}`)),
+      state: englishOr(state, sentence(`failures.state-${state}`)),
     });
   // Every version of a dataset with a form has all its letters. The time limit must not prevent the signature that lifts it.
   requireLocalUse({ ...card, signByMs: undefined }, data, atMs);

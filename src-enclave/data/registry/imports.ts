@@ -15,7 +15,8 @@ import { MissedIdentifiers } from '../import/missed-identifiers.ts';
 import { sampleTexts } from '../import/text-sample.ts';
 import { readStaging } from '../import/staging.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { expectSupport, specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
+import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
+import { expectSupport } from '../../common/schemas/tasks/expect-support.ts';
 import { noFacts, type ImportFacts } from '../../common/schemas/datasets/import-facts.ts';
 import type { ImportForms } from '../../common/schemas/datasets/import-forms.ts';
 import {

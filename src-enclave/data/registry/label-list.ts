@@ -1,7 +1,8 @@
 // Holds a dataset's labelled rows in memory, so that they can be checked and corrected without reading the stored version again.
 // It leaves out the rows of withdrawn people.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { LabelDecision, ListedLabel } from '../../common/schemas/datasets/label-review.ts';
 import { specOf, supports } from '../../common/schemas/tasks/index.ts';
@@ -36,7 +37,7 @@ export function cardToReview(data: HospitalData, dataset: string, atMs: number):
   if (state !== 'ready')
     throw failureFor('not-permitted', 'cannotReview', {
       title: card.title,
-      state: englishOr(state, phrase(`state-${state}`)),
+      state: englishOr(state, sentence(`failures.state-${state}`)),
     });
   requireLocalUse(card, data, atMs);
   return card;

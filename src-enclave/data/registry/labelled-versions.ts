@@ -2,7 +2,8 @@
 // in the split that the import gave it. Training, studies and privacy accounts therefore never see an unlabelled row.
 
 import { createHash } from 'node:crypto';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { ContentWriter, wholeContent } from '../import/build-content.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
@@ -34,7 +35,7 @@ export function cardToLabel(
   if (state !== 'ready')
     throw failureFor('not-permitted', 'cannotLabel', {
       title: card.title,
-      state: englishOr(state, phrase(`state-${state}`)),
+      state: englishOr(state, sentence(`failures.state-${state}`)),
     });
   // A consent may name a labelled version and also covers later ones, so the newest version is the one to check.
   // The time limit for an unsigned dataset must not prevent the signature that lifts it.

@@ -3,7 +3,8 @@
 
 import { assertNever } from '../../common/base/expect.ts';
 import type { Failure, Phrase } from '../../common/base/failure.ts';
-import { englishOr, failureFor, inEnglish, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor, inEnglish } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { coversVersion, isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { matchUse } from '../../common/schemas/datasets/duo.ts';
 import {
@@ -137,7 +138,7 @@ export function refusalOfTextExport(
   atMs: number,
 ): Failure | null {
   if (!isSignedOff(card)) return failureFor('not-permitted', 'textsNeedSignature');
-  let why = phrase('noConsentYet');
+  let why: Phrase = sentence('failures.noConsentYet');
   for (const { study } of records.consentsOf(card.dataset)) {
     const permission = permissionInStudy(card, { study, atMs }, records);
     if (permission.kind === 'permitted') return null;
@@ -155,7 +156,9 @@ function refusalForMissing(card: DatasetCard, records: Registry['records']): Ref
 
 /** Explains why no model may leave while restored data of this date may lack withdrawals. */
 export const releaseAfterRestore = (sinceMs: number): Failure =>
-  failureFor('not-permitted', 'releaseAfterRestore', { why: phrase('restoreUnsettled', { day: dayPhrase(sinceMs) }) });
+  failureFor('not-permitted', 'releaseAfterRestore', {
+    why: sentence('failures.restoreUnsettled', { day: dayPhrase(sinceMs) }),
+  });
 
 function unusableVersion({ state, card }: RegisteredVersion): Permission | null {
   switch (state) {
@@ -244,52 +247,52 @@ type Refused = Extract<Permission, { kind: 'refused' }>;
 export const describeRefusal = (refusal: Refused): string => inEnglish(refusalPhrase(refusal));
 
 function refusalPhrase({ reason, record, untilMs }: Refused): Phrase {
-  const on = untilMs === null ? '' : phrase('onDay', { day: dayPhrase(untilMs - 1) });
-  const firstDay = untilMs === null ? phrase('laterDate') : dayPhrase(untilMs);
+  const on = untilMs === null ? '' : sentence('failures.onDay', { day: dayPhrase(untilMs - 1) });
+  const firstDay = untilMs === null ? sentence('failures.laterDate') : dayPhrase(untilMs);
   switch (reason) {
     case 'dataset-unknown':
-      return phrase('datasetUnknown');
+      return sentence('failures.datasetUnknown');
     case 'dataset-removed':
-      return phrase('datasetRemoved');
+      return sentence('failures.datasetRemoved');
     case 'dataset-damaged':
-      return phrase('copyDamaged');
+      return sentence('failures.copyDamaged');
     case 'dataset-unsigned':
-      return phrase('datasetUnsigned');
+      return sentence('failures.datasetUnsigned');
     case 'withdrawal-missing':
-      return phrase('withdrawalMissing', { record });
+      return sentence('failures.withdrawalMissing', { record });
     case 'restore-unsettled':
-      return phrase('restoreUnsettled', { day: firstDay });
+      return sentence('failures.restoreUnsettled', { day: firstDay });
     case 'sign-off-overdue':
-      return phrase('signOffOverdue', { on });
+      return sentence('failures.signOffOverdue', { on });
     case 'dataset-unlabelled':
-      return phrase('datasetUnlabelled');
+      return sentence('failures.datasetUnlabelled');
     case 'study-unknown':
-      return phrase('projectUnknown', { record });
+      return sentence('failures.projectUnknown', { record });
     case 'study-not-started':
-      return phrase('projectNotStarted', { record, firstDay });
+      return sentence('failures.projectNotStarted', { record, firstDay });
     case 'study-ended':
-      return phrase('projectEnded', { record, on });
+      return sentence('failures.projectEnded', { record, on });
     case 'consent-missing':
-      return phrase('consentMissing', { record });
+      return sentence('failures.consentMissing', { record });
     case 'consent-unsigned':
-      return phrase('consentUnsigned', { record });
+      return sentence('failures.consentUnsigned', { record });
     case 'consent-withdrawn':
-      return phrase('consentWithdrawn', { record });
+      return sentence('failures.consentWithdrawn', { record });
     case 'consent-expired':
-      return phrase('consentExpired', { record, on });
+      return sentence('failures.consentExpired', { record, on });
     case 'approval-missing':
-      return phrase('approvalMissing', { record });
+      return sentence('failures.approvalMissing', { record });
     case 'approval-not-yet-valid':
-      return phrase('approvalNotYet', { record, firstDay });
+      return sentence('failures.approvalNotYet', { record, firstDay });
     case 'approval-expired':
-      return phrase('approvalExpired', { record, on });
+      return sentence('failures.approvalExpired', { record, on });
     case 'agreement-expired':
-      return phrase('agreementExpired', {
+      return sentence('failures.agreementExpired', {
         record,
-        problem: untilMs === null ? phrase('notRegistered') : phrase('expired', { on }),
+        problem: untilMs === null ? sentence('failures.notRegistered') : sentence('failures.expired', { on }),
       });
     case 'use-conflict':
-      return phrase('useConflict', { record });
+      return sentence('failures.useConflict', { record });
     default:
       return assertNever(reason);
   }

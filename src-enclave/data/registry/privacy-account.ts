@@ -4,7 +4,8 @@
 
 import { z } from 'zod';
 import type { Failure, Wording } from '../../common/base/failure.ts';
-import { failureFor, phrase, quantity } from '../../common/i18n/failure-messages.ts';
+import { failureFor, quantity } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import type { HistoryEntry } from '../../security/ledger/data-history.ts';
@@ -276,7 +277,7 @@ function take(spending: Spending, { dataset, run }: Learner, learning: PrivacySp
 type Learner = { readonly dataset: string; readonly run: string; readonly related?: Related };
 
 const named = (dataset: string, { sharedWith }: Spending): Wording =>
-  sharedWith.length === 0 ? dataset : phrase('sharesPatients', { dataset, others: sharedWith.join(', ') });
+  sharedWith.length === 0 ? dataset : sentence('failures.sharesPatients', { dataset, others: sharedWith.join(', ') });
 
 function dpRequiredFailure(dataset: Wording, { epsilon }: WantedPrivacy): Failure {
   return failureFor('not-permitted', 'privacyRequired', { dataset, epsilon: quantity(formatEpsilon(epsilon)) });

@@ -3,7 +3,8 @@
 
 import { z } from 'zod';
 import type { Failure, Phrase, Wording } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import {
   missingWithdrawalSchema,
   type MissingWithdrawal,
@@ -62,23 +63,23 @@ export class Records {
       throw invalid(`${issue?.path.join('.') || 'kind'}: ${issue?.message ?? 'is invalid'}`);
     }
     const record = parsed.data;
-    if (this.find(record.id) !== null) throw invalid(phrase('recordExists', { id: record.id }));
+    if (this.find(record.id) !== null) throw invalid(sentence('failures.recordExists', { id: record.id }));
     return { record, warnings: this.#crossCheck(record) };
   }
 
   #crossCheck(record: GovernanceRecord): readonly RecordWarning[] {
     switch (record.kind) {
       case 'study':
-        inOrder(record.startsOn, record.endsOn, phrase('studyOrder'));
+        inOrder(record.startsOn, record.endsOn, sentence('failures.studyOrder'));
         if (record.uses.research.includes('disease') && record.uses.disease === null)
-          throw invalid(phrase('diseaseNeeded'));
+          throw invalid(sentence('failures.diseaseNeeded'));
         return [];
       case 'approval': {
-        inOrder(record.validFrom, record.validUntil, phrase('approvalOrder'));
+        inOrder(record.validFrom, record.validUntil, sentence('failures.approvalOrder'));
         return record.studies.flatMap((id) => endsBefore(record, this.get(id, 'study')));
       }
       case 'agreement':
-        inOrder(record.signedOn, record.validUntil, phrase('agreementOrder'));
+        inOrder(record.signedOn, record.validUntil, sentence('failures.agreementOrder'));
         for (const id of record.studies) this.get(id, 'study');
         return [];
       case 'consent':
@@ -87,22 +88,22 @@ export class Records {
   }
 
   #checkConsent(consent: Consent): readonly RecordWarning[] {
-    inOrder(consent.validFrom, consent.validUntil, phrase('consentOrder'));
+    inOrder(consent.validFrom, consent.validUntil, sentence('failures.consentOrder'));
     const study = this.get(consent.study, 'study');
     if (consent.agreement !== null && !this.get(consent.agreement, 'agreement').studies.includes(study.id))
-      throw invalid(phrase('agreementOtherStudy', { agreement: consent.agreement, study: study.id }));
+      throw invalid(sentence('failures.agreementOtherStudy', { agreement: consent.agreement, study: study.id }));
     const [first, second] = consent.signatures;
     if (first !== undefined && second !== undefined && plain(first.name) === plain(second.name))
-      throw invalid(phrase('sameSigner'));
+      throw invalid(sentence('failures.sameSigner'));
     if (consent.approval === null) {
-      if (needsApproval(consent.lawfulBasis)) throw invalid(phrase('approvalNeeded'));
+      if (needsApproval(consent.lawfulBasis)) throw invalid(sentence('failures.approvalNeeded'));
       return [];
     }
     const approval = this.get(consent.approval, 'approval');
     if (!approval.studies.includes(study.id))
-      throw invalid(phrase('approvalOtherStudy', { approval: approval.number, study: study.id }));
+      throw invalid(sentence('failures.approvalOtherStudy', { approval: approval.number, study: study.id }));
     if (consent.validUntil > approval.validUntil)
-      throw invalid(phrase('consentOutlives', { approval: approval.number, until: approval.validUntil }));
+      throw invalid(sentence('failures.consentOutlives', { approval: approval.number, until: approval.validUntil }));
 
     return endsBefore(approval, study);
   }
@@ -160,8 +161,8 @@ export class Records {
   signSecond(id: string, name: string, atMs: number): Consent {
     const consent = this.get(id, 'consent');
     const [first] = consent.signatures;
-    if (consent.signatures.length > 1) throw invalid(phrase('signedTwice'));
-    if (first !== undefined && plain(first.name) === plain(name)) throw invalid(phrase('sameSigner'));
+    if (consent.signatures.length > 1) throw invalid(sentence('failures.signedTwice'));
+    if (first !== undefined && plain(first.name) === plain(name)) throw invalid(sentence('failures.sameSigner'));
     return this.#replace({ ...consent, signatures: [...consent.signatures, { name, role: 'second-steward', atMs }] });
   }
 

@@ -2,7 +2,8 @@
 // has all rows of the previous one in their positions and sets, including the unusable ones, whose patients may consent again.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { ContentWriter, wholeContent } from '../import/build-content.ts';
 import type { ReviewedForm } from '../../common/ipc/form-review-calls.ts';
 import { importedVersionOf, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
@@ -34,7 +35,10 @@ export function formCard(data: Registry, dataset: string, atMs: number, expected
   const { form, title, version } = card;
   if (form === undefined) throw failureFor('option-invalid', 'notForForms', { title });
   if (state !== 'ready')
-    throw failureFor('not-permitted', 'cannotReview', { title, state: englishOr(state, phrase(`state-${state}`)) });
+    throw failureFor('not-permitted', 'cannotReview', {
+      title,
+      state: englishOr(state, sentence(`failures.state-${state}`)),
+    });
   requireLocalUse(card, data, atMs);
   if (expected !== undefined && expected !== version) throw failureFor('option-invalid', 'reviewAgain', { title });
   return { ...card, form };

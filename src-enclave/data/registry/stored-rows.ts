@@ -1,7 +1,8 @@
 // Reads a version's stored rows, verifies them against its hash, and converts them to a dataset for training.
 
 import { createHash } from 'node:crypto';
-import { failureFor, failureWith, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureWith } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
 import { linesOf } from '../import/staging.ts';
@@ -102,8 +103,8 @@ export async function taskDatasetOf(
     throw failureWith(
       'data-empty',
       card.form && withoutLabel > 0
-        ? phrase('noFilledForms', { title: card.title })
-        : phrase('noRowsLeft', { title: card.title }),
+        ? sentence('failures.noFilledForms', { title: card.title })
+        : sentence('failures.noRowsLeft', { title: card.title }),
     );
   return {
     name: `${card.dataset} version ${card.version}`,

@@ -1,7 +1,8 @@
 // Checks that a file's labels can be learned and match the expected ones, and explains how to fix the file if they do not.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { failureFor, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { TargetSpec } from '../../common/schemas/tasks/spec.ts';
 import { specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { areListClasses } from '../../common/schemas/tasks/multi-label/label-lists.ts';
@@ -59,7 +60,7 @@ export async function checkLabels(
     throw failureFor('data-invalid', 'tooManyLabels', {
       name: path,
       limit: String(maxLabels),
-      advice: hasLabelSets(task) && phrase('fewerLabelSets'),
+      advice: hasLabelSets(task) && sentence('failures.fewerLabelSets'),
     });
   const answers = areGiven ? 0 : found.length;
   if (answers > maxUniqueLabels && 2 * answers > rows.flatMap(({ outcome }) => target.labelsIn(outcome)).length)
@@ -76,14 +77,17 @@ export async function checkLabels(
     if (study !== undefined) throw await unknownLabelsFailure(path, found, labels);
     const { isSafeToQuote, listIfSafe } = await import('../readers/safe-to-quote.ts');
     const name = unknownOf(unknown) ?? '';
-    const label = areGiven && isSafeToQuote(name) ? phrase('namedLabel', { name }) : phrase('someLabel');
-    const all = areGiven ? phrase('inBrackets', { text: listIfSafe(labels) }) : '';
+    const label =
+      areGiven && isSafeToQuote(name) ? sentence('failures.namedLabel', { name }) : sentence('failures.someLabel');
+    const all = areGiven ? sentence('failures.inBrackets', { text: listIfSafe(labels) }) : '';
     if (isForEvaluation)
       throw failureFor('label-unknown', 'labelNotOfAdapter', { row: String(unknown.row), name: path, label, all });
     throw failureFor('label-unknown', 'labelUnknown', {
       row: String(unknown.row),
       name: path,
-      part: phrase(part === 'train' ? 'trainingSet' : part === 'test' ? 'testSet' : 'validationSet'),
+      part: sentence(
+        part === 'train' ? 'failures.trainingSet' : part === 'test' ? 'failures.testSet' : 'failures.validationSet',
+      ),
       label,
       labels: String(labels.length),
       all,

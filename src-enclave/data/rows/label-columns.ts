@@ -2,7 +2,8 @@
 // lists of labels, multi-hot vectors, or answers for the one label that the column is named after. A value is never given a guessed meaning.
 
 import { Failure, type Phrase } from '../../common/base/failure.ts';
-import { failureFor, inEnglish, phrase, sentenceOf, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { failureFor, inEnglish, sentenceOf, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { labelOf } from '../../common/schemas/datasets/label-spelling.ts';
 import {
   areCommaSeparated,
@@ -108,7 +109,8 @@ function answerColumns(columns: readonly Column[], known: readonly string[], isL
 type CellReader = (cell: string, record: NumberedRecord) => readonly string[] | null;
 type Asked = { rows: number; readonly written: string; readonly place: Phrase; readonly isOpen: boolean };
 
-const placeOf = ({ line, file }: NumberedRecord): Phrase => phrase('lineOf', { line: String(line), name: file });
+const placeOf = ({ line, file }: NumberedRecord): Phrase =>
+  sentence('failures.lineOf', { line: String(line), name: file });
 
 /** The failure for values whose meaning is unknown. An import asks its questions instead of showing its message. */
 export class OpenValues extends Failure {
@@ -194,7 +196,7 @@ export class LabelColumns {
     if (unsafe !== undefined) throw notAnAnswer(unsafe.place, unsafe.column);
     const template = [...new Set(open.map(({ written }) => `${written}=…`))].join();
     throw new OpenValues(
-      phrase('openValues', { place: first.place, column: first.column, template: terminalOr(template) }),
+      sentence('failures.openValues', { place: first.place, column: first.column, template: terminalOr(template) }),
       questions,
     );
   }

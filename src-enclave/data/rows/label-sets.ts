@@ -2,7 +2,8 @@
 // of codes, or a second table joined by an ID. In every case they become a single list in the label field.
 
 import { basename } from 'node:path';
-import { failureFor, failureWith, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureWith } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { labelOf } from '../../common/schemas/datasets/label-spelling.ts';
 import { outcomeOf, unknownLabels } from '../../common/schemas/tasks/multi-label/index.ts';
 import type { ValueQuestion } from '../../common/schemas/tasks/multi-label/label-values.ts';
@@ -166,8 +167,8 @@ export async function* readLabelSets(
     throw failureWith(
       'data-empty',
       table && unjoined.size === byId?.size
-        ? phrase('joinUnmatched', { theirs, table: file, ours, name: basename(path) })
-        : phrase('noLabels', { name: file, columns: columns.join(', ') }),
+        ? sentence('failures.joinUnmatched', { theirs, table: file, ours, name: basename(path) })
+        : sentence('failures.noLabels', { name: file, columns: columns.join(', ') }),
     );
   if (count > 0) notes.push(noteOf('labels-none', { count }));
   if (unjoined.size > 0 && maxRows === null) notes.push(noteOf('labels-unjoined', { count: unjoined.size, file }));

@@ -1,7 +1,8 @@
 // Matches the labels of a file or a dataset to the expected labels of a study, an adapter or `--labels`. A code that differs from an
 // expected one only in punctuation is never dropped as an unrelated label, because its cases would be learned as negatives.
 
-import { englishOr, failureFor, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { LabelSpelling, type SimilarLabel } from '../../common/schemas/datasets/label-spelling.ts';
 import { classInCell } from '../../common/schemas/tasks/multi-label/label-lists.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
@@ -57,7 +58,7 @@ export function matchLabels({ source, found, expected, labelOf, dropsOthers, row
   // These labels are safe to quote, because they have the letters and digits of expected labels.
   const resembling = similar.slice(0, 30).map(({ label, candidates }) => {
     const rows = rowsWith(label);
-    return phrase('resembles', {
+    return sentence('failures.resembles', {
       label,
       rows: String(rows),
       count: rows,
@@ -71,8 +72,8 @@ export function matchLabels({ source, found, expected, labelOf, dropsOthers, row
       : `If they are the same codes, add ${mapTemplate(labels, similar)}.${dropsOthers ? ` To leave a code out, map it to nothing, as in --map "${labels[0]}=".` : ''}`;
   throw failureFor('label-unknown', 'similarCodes', {
     name: source,
-    expected: phrase(labelOf === undefined ? 'expectedLabels' : 'studyLabels'),
+    expected: sentence(labelOf === undefined ? 'failures.expectedLabels' : 'failures.studyLabels'),
     resembling: { code: 'values.clauses', args: { parts: resembling } },
-    advice: terminalOr(advice, phrase('correctCodes')),
+    advice: terminalOr(advice, sentence('failures.correctCodes')),
   });
 }

@@ -2,7 +2,8 @@
 // while the rows stream past, and keeps no text. Only strong evidence becomes a doubt (common/schemas/datasets/plausibility.ts), because scripts
 // that train on unusual but correct data must keep working. The readers report what only they can see, such as where they split a cell.
 
-import { failureFor, notesPhrase, phrase, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { failureFor, notesPhrase, terminalOr } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { isDoubt } from '../../common/schemas/datasets/plausibility.ts';
 import { hasFields, hasLabelSets, specOf, responds, type Task } from '../../common/schemas/tasks/index.ts';
@@ -308,6 +309,6 @@ export function expectPlausible(
   throw failureFor('data-invalid', 'misread', {
     name,
     doubts: notesPhrase(doubts),
-    remedy: terminalOr(remedy, phrase('confirmReading')),
+    remedy: terminalOr(remedy, sentence('failures.confirmReading')),
   });
 }

@@ -7,7 +7,8 @@ import { readFile, stat } from 'node:fs/promises';
 import { z } from 'zod';
 
 import { asFailure, type Failure, hasCode, type Phrase } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { Random } from '../../common/base/random.ts';
 import { groupByLabel } from './partition.ts';
 import { typedText } from '../readers/typed-text.ts';
@@ -60,21 +61,21 @@ async function readSplitFile(path: string): Promise<FixedSplit> {
       throw failureFor('data-missing', 'splitFileMissing', { name: path }, { cause: error });
     throw asFailure(error, `reading ${path}`);
   });
-  if (content === null) throw invalid(phrase('splitNotAFile'));
+  if (content === null) throw invalid(sentence('failures.splitNotAFile'));
   let value: unknown;
   try {
     value = JSON.parse(content);
   } catch {
-    throw invalid(phrase('splitNotJson'));
+    throw invalid(sentence('failures.splitNotJson'));
   }
   const parsed = splitFileSchema.safeParse(value);
   if (!parsed.success) {
     const where = parsed.error.issues[0]?.path.join('.') ?? '';
-    throw invalid(phrase('splitInvalid', { where }));
+    throw invalid(sentence('failures.splitInvalid', { where }));
   }
   const { train, val, test, labels, hospitals } = parsed.data;
   const rows = [train, val, test].flat();
-  if (new Set(rows).size !== rows.length) throw invalid(phrase('splitRowTwice'));
+  if (new Set(rows).size !== rows.length) throw invalid(sentence('failures.splitRowTwice'));
   checkHospitals(train, hospitals, invalid);
   return {
     kind: 'fixed',
@@ -99,9 +100,9 @@ function checkHospitals(
   const known = new Set(train);
   for (const [name, parts] of Object.entries(hospitals)) {
     const rows = parts.flat();
-    if (new Set(rows).size !== rows.length) throw invalid(phrase('splitTwoHospitals', { name }));
-    if (rows.some((row) => !known.has(row))) throw invalid(phrase('splitNotTraining', { name }));
-    if (parts.some((part) => part.length === 0)) throw invalid(phrase('splitEmptyHospital', { name }));
+    if (new Set(rows).size !== rows.length) throw invalid(sentence('failures.splitTwoHospitals', { name }));
+    if (rows.some((row) => !known.has(row))) throw invalid(sentence('failures.splitNotTraining', { name }));
+    if (parts.some((part) => part.length === 0)) throw invalid(sentence('failures.splitEmptyHospital', { name }));
   }
 }
 

@@ -3,10 +3,11 @@
 
 import { basename } from 'node:path';
 
-import { failureFor, failureWith, notesPhrase, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureWith, notesPhrase } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { createRandom } from '../../common/base/random.ts';
 import type { Masking, MaskStyle } from '../../common/schemas/datasets/masking.ts';
-import type { DataNote } from '../../common/i18n/note-messages.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import type { Task } from '../../common/schemas/results/run-events.ts';
 import { hasOffsets, isGenerative, specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
@@ -23,7 +24,6 @@ import { PlausibilityCheck } from './plausibility.ts';
 import { RowReservoir } from './row-draw.ts';
 import { RowOutcomes } from './row-outcomes.ts';
 import type { FixedSplit } from './split.ts';
-import { noteOf } from '../../common/i18n/note-messages.ts';
 import type { LabelHints } from './label-columns.ts';
 import { readLabelSets, type LabelTable } from './label-sets.ts';
 import { readFilledForms, type TableForm } from '../forms/read-form.ts';
@@ -179,15 +179,21 @@ export async function readRows(
   if (languages !== null) await expectRedactable(languages, path);
   const findings = await check.notes();
   if (withoutText + withoutLabel > 0 && draw.seen === 0) {
-    const text = phrase('quoted', { text: columns.first });
-    const outcome = options.tableForm ? phrase('theForm') : phrase('quoted', { text: columns.outcome });
-    const column = withoutLabel > 0 ? outcome : hasAnswers ? phrase('either', { one: text, other: outcome }) : text;
+    const text = sentence('failures.quoted', { text: columns.first });
+    const outcome = options.tableForm
+      ? sentence('failures.theForm')
+      : sentence('failures.quoted', { text: columns.outcome });
+    const column =
+      withoutLabel > 0 ? outcome : hasAnswers ? sentence('failures.either', { one: text, other: outcome }) : text;
     const why =
       withoutText > 0 && withoutLabel > 0
-        ? phrase('neverTogether', { text, withoutText, outcome, withoutLabel })
-        : phrase('alwaysEmpty', { column });
-    const [first, all] = [phrase('noUsableRows', { name: path, why }), [...notes, ...findings]];
-    throw failureWith('data-empty', all.length === 0 ? first : phrase('both', { first, second: notesPhrase(all) }));
+        ? sentence('failures.neverTogether', { text, withoutText, outcome, withoutLabel })
+        : sentence('failures.alwaysEmpty', { column });
+    const [first, all] = [sentence('failures.noUsableRows', { name: path, why }), [...notes, ...findings]];
+    throw failureWith(
+      'data-empty',
+      all.length === 0 ? first : sentence('failures.both', { first, second: notesPhrase(all) }),
+    );
   }
   // `loadForms` has its own note on forms that are not filled in.
   if (withoutText > 0 || (withoutLabel > 0 && !options.tableForm))

@@ -6,7 +6,7 @@ import { lossTrendSchema } from '../../ml/training/divergence.ts';
 
 import type { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { stageRecordSchema } from '../../common/schemas/results/stage-record.ts';
 import { earlyEndSchema } from '../../common/schemas/study/standing.ts';
 import { closedSumSchema } from '../../security/secagg/sum-server.ts';
@@ -283,4 +283,4 @@ export type CoordinatorSnapshot = {
 export type SavedCoordinator = Omit<CoordinatorSnapshot, 'contributions'> &
   Partial<Pick<CoordinatorSnapshot, 'contributions'>>;
 
-export const damagedSnapshot = (): Failure => sharedFailure('run-invalid', 'coordinatorStateDamaged');
+export const damagedSnapshot = (): Failure => failureFor('run-invalid', 'coordinatorStateDamaged');

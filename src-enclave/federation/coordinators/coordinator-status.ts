@@ -7,7 +7,7 @@ import type { WaitNote } from '../../common/schemas/study/study.ts';
 import type { SumQuestion } from '../../common/wire/secure-sum.ts';
 import { causeSentence } from '../../common/schemas/study/standing.ts';
 import { sentences } from '../../common/i18n/message.ts';
-import { renderOnServer } from '../../common/i18n/server-messages.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import { hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
 import { membersOf, tuningRounds } from './adaptive-schedule.ts';
@@ -20,7 +20,7 @@ export const allRoundsAreComplete = (rounds: number): string =>
   rounds === 1 ? 'The only round is complete' : `All ${rounds} rounds are complete`;
 
 export const describeShortage = (shortage: Shortage): string =>
-  `${renderOnServer(sentences(...shortageSentences(shortage)))}.`;
+  `${renderMessage(sentences(...shortageSentences(shortage)))}.`;
 
 export const waitsForAll = 'the study needs every hospital, so it keeps waiting';
 
@@ -48,7 +48,7 @@ function describe(
   open: (words: StatusParts) => string,
 ): string {
   const { round, rounds, quorum, waitingSinceMs, earlyEnd } = state;
-  if (earlyEnd !== undefined) return `${renderOnServer(causeSentence(withHospitalNames(terms, earlyEnd)))}.`;
+  if (earlyEnd !== undefined) return `${renderMessage(causeSentence(withHospitalNames(terms, earlyEnd)))}.`;
   if (round > rounds) return `${allRoundsAreComplete(rounds)}; training has finished.`;
   const remaining = remainingOf(state).length;
   if (remaining < quorum && hasModel(state))
@@ -218,11 +218,11 @@ export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNot
 /** Turns the server's notice about late, awaited or departed hospitals into sentences. Returns null if it only says that a wait is over. */
 export function describeWaitNote(note: WaitNote, terms?: SumTerms): string | null {
   const { hospitals, shortage, left = [], late } = note;
-  const own = late ? [`${late.state === 'back' ? '' : 'warning: '}${renderOnServer(ownLatenessSentence(late))}.`] : [];
+  const own = late ? [`${late.state === 'back' ? '' : 'warning: '}${renderMessage(ownLatenessSentence(late))}.`] : [];
   if (shortage) return [...own, describeShortage(shortage)].join(' ');
   const said = [
     ...own,
-    ...(left.length > 0 ? [`${renderOnServer(leftSentence(left))}.`] : []),
+    ...(left.length > 0 ? [`${renderMessage(leftSentence(left))}.`] : []),
     ...(hospitals.length > 0 ? [`Waiting ${describeWait(note, terms !== undefined && needsAllHospitals(terms))}`] : []),
   ];
   return said.join(' ') || null;

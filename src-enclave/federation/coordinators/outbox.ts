@@ -7,7 +7,7 @@ import {
   type FederationMessage,
   type RefusalCode,
 } from '../../common/wire/federation-messages.ts';
-import { refusalReason } from '../../common/i18n/server-messages.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import {
   hasModel,
   isCancelled,
@@ -125,7 +125,7 @@ export class Outbox {
   }
 
   refuse(participant: string, code: RefusalCode, round: number): void {
-    const reason = refusalReason(code, round);
+    const reason = renderMessage(sentence(`refusals.${code}`, { round: String(round) }));
     // The name is truncated, because an unknown sender's name may have any length.
     const message = { kind: 'refuse', round, participant: participant.slice(0, 128) || '?', code, reason } as const;
     this.send([participant], message, null);

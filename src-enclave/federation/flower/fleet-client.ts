@@ -3,7 +3,8 @@
 
 import { createPublicKey, sign, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
 import { answers, decodeFleet, encodeFleet, type FleetType } from './fleet-messages.ts';
@@ -83,7 +84,7 @@ function expectSameTime(signedMs: number, serverMs: number): void {
   if (!(ahead >= maxSecondsAhead || -ahead >= maxSecondsBehind)) return;
   throw failureFor('enrolment-refused', 'flowerClock', {
     seconds: String(Math.abs(ahead)),
-    direction: phrase(ahead > 0 ? 'clockAhead' : 'clockBehind'),
+    direction: sentence(ahead > 0 ? 'failures.clockAhead' : 'failures.clockBehind'),
     maxAhead: maxSecondsAhead,
     maxBehind: maxSecondsBehind,
   });

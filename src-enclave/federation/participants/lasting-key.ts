@@ -4,7 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import { sha256Hex } from '../../common/base/digest.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 
@@ -48,7 +48,7 @@ export async function openLastingKey(journal: KeyJournal): Promise<LastingKey> {
       if ((responses[request] ??= digest) === digest && Object.keys(responses).length <= maxResponses)
         return void (await write(journal, { seed, responses }));
       await replaceKey(journal);
-      throw sharedFailure('transport-closed', 'reconnectsWithNewKey');
+      throw failureFor('transport-closed', 'reconnectsWithNewKey');
     },
   };
 }

@@ -3,7 +3,7 @@
 
 import { createHmac } from 'node:crypto';
 import { sha256Hex, sha256OfJson } from '../../common/base/digest.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import type { NamedTensor, NamedTensors } from '../../common/base/named-tensors.ts';
 import { createRandom } from '../../common/base/random.ts';
@@ -109,10 +109,10 @@ export class LinearParticipant<Event> {
   }
 
   #complete(sent: NamedTensors, repeated: readonly string[]): NamedTensors {
-    if (!hasOnlyFiniteValues(sent)) throw sharedFailure('message-invalid', 'serverSentNotFinite');
+    if (!hasOnlyFiniteValues(sent)) throw failureFor('message-invalid', 'serverSentNotFinite');
     const earlier = repeated.map((name) => {
       const tensor = this.#tensors.get(name);
-      if (tensor === undefined) throw sharedFailure('transport-closed', 'serverMessageLost');
+      if (tensor === undefined) throw failureFor('transport-closed', 'serverMessageLost');
       return [name, tensor] as const;
     });
     return (this.#tensors = new Map([...earlier, ...sent]));

@@ -2,7 +2,7 @@
 
 import { assertNever } from '../../common/base/expect.ts';
 import type { Failure } from '../../common/base/failure.ts';
-import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import type { MessageOf } from '../coordinators/common-coordinator.ts';
 import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 
@@ -21,7 +21,7 @@ export const linearStageAbandoned: Warning = {
 };
 
 export function planMismatch(id: string): Failure {
-  return sharedFailure('plan-mismatch', 'planNotApproved', { hospital: id });
+  return failureFor('plan-mismatch', 'planNotApproved', { hospital: id });
 }
 
 /** Returns the warning for a refusal that the hospital can continue after. @throws Failure for any other refusal. */
@@ -43,12 +43,12 @@ export function warningOf({ code, reason, round }: MessageOf<'refuse'>, id: stri
     case 'wrong-plan':
       throw planMismatch(id);
     case 'left':
-      throw sharedFailure('not-approved', 'hospitalHasLeft', { reason: why });
+      throw failureFor('not-approved', 'hospitalHasLeft', { reason: why });
     case 'unknown-participant':
     case 'wrong-round':
     case 'malformed':
     case 'not-finite':
-      throw sharedFailure('contribution-refused', 'messageRejected', { hospital: id, reason: why });
+      throw failureFor('contribution-refused', 'messageRejected', { hospital: id, reason: why });
     default:
       return assertNever(code);
   }
@@ -70,13 +70,13 @@ export function describeNotice({ what, until }: MessageOf<'notice'>): string {
 }
 
 export function invalid(what: string, options?: ErrorOptions): Failure {
-  return sharedFailure('message-invalid', 'serverMessageInvalid', { what }, options);
+  return failureFor('message-invalid', 'serverMessageInvalid', { what }, options);
 }
 
 export const tooFewRemain = (message: MessageOf<'too-few'>): Failure =>
-  sharedFailure('study-too-small', 'tooFewRemain', {
+  failureFor('study-too-small', 'tooFewRemain', {
     remaining: message.remaining,
     quorum: message.quorum,
     round: String(message.round),
-    outcome: sharedMessage(message.round === 1 ? 'noModelTrained' : 'lastAdapterKept').sentence,
+    outcome: failureMessage(message.round === 1 ? 'noModelTrained' : 'lastAdapterKept').sentence,
   });

@@ -14,7 +14,7 @@ import {
   type Sender,
 } from '../../common/wire/federation-messages.ts';
 import { capturing } from '../../common/base/capturing.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { FrameError } from '../../common/wire/tensor-frame.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
 import { LinearParticipant, type LinearOptions } from './linear-participant.ts';
@@ -325,7 +325,7 @@ export class Participant<TrainingEvent> {
     if (!hasShapes(this.#options.isSplit ? adapterIn(tensors) : tensors, this.#options.expectedShapes))
       throw new TypeError('training produced tensors that do not match the adapter');
     if (!Number.isFinite(loss) || !hasOnlyFiniteValues(tensors))
-      throw sharedFailure('engine-failed', 'updateNotFinite', { hospital: this.#options.id, round: String(round) });
+      throw failureFor('engine-failed', 'updateNotFinite', { hospital: this.#options.id, round: String(round) });
   }
 
   #read(frame: Uint8Array): FederationFrame {
@@ -352,7 +352,7 @@ export class Participant<TrainingEvent> {
     if (tensors === null) throw invalid('a round was announced without its adapter');
     const adapter = this.#linear !== undefined || this.#options.isSplit ? adapterIn(tensors) : tensors;
     if (!hasShapes(adapter, this.#options.expectedShapes) || !hasOnlyFiniteValues(tensors))
-      throw sharedFailure('adapter-mismatch', 'coordinatorTensorsDiffer');
+      throw failureFor('adapter-mismatch', 'coordinatorTensorsDiffer');
     return tensors;
   }
 }

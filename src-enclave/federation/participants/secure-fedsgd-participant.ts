@@ -12,7 +12,7 @@ import type { Journal } from '../../common/base/journal.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { createRandom } from '../../common/base/random.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { bytesOf } from '../../ml/model/weights/float-buffer.ts';
 import { secretDraws } from '../../security/privacy/noise.ts';
@@ -115,7 +115,7 @@ export const sumId = ({ part, sum }: Pick<Question, 'part' | 'sum'>): string =>
   sha256OfJson([part, sum.isCount ?? false, sum.members.map(({ id, key }) => [id, key])]);
 
 export const unsafeRequest = (what: string): Failure =>
-  sharedFailure('contribution-refused', 'requestRevealing', { what });
+  failureFor('contribution-refused', 'requestRevealing', { what });
 
 /**
  * Returns the row count of each member.
@@ -225,8 +225,7 @@ export class SecureFedSgdParticipant {
    */
   #applyMasks(words: Uint32Array, members: StepSum['members'], context: string): void {
     const digest = sha256Hex(new Uint8Array(words.buffer));
-    if ((this.#maskedDigests.get(context) ?? digest) !== digest)
-      throw sharedFailure('transport-closed', 'stepRepeated');
+    if ((this.#maskedDigests.get(context) ?? digest) !== digest) throw failureFor('transport-closed', 'stepRepeated');
     this.#maskedDigests.set(context, digest);
     this.#masks.hide(words, members, context);
   }

@@ -4,7 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { sha256Hex } from '../../common/base/digest.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
@@ -128,7 +128,7 @@ export class SecureParticipant {
       return { frame: frameOf(answer, part && (await maskedCopy(part))), sent: part === null ? null : trained };
     } catch (error) {
       if (!(error instanceof UnsafeQuestion)) throw error;
-      throw sharedFailure('contribution-refused', 'requestRevealing', { what: error.message }, { cause: error });
+      throw failureFor('contribution-refused', 'requestRevealing', { what: error.message }, { cause: error });
     }
   }
 

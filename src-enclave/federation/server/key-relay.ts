@@ -14,8 +14,7 @@ import {
   type SecretBox,
 } from '../../common/wire/key-messages.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
-import { sentence } from '../../common/i18n/message.ts';
-import { renderOnServer } from '../../common/i18n/server-messages.ts';
+import { sentence, renderMessage } from '../../common/i18n/sentence.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyCounts } from './study-counts.ts';
 import type { StudyDatabase } from './study-database.ts';
@@ -93,7 +92,7 @@ export class KeyRelay {
   /** Returns a status sentence if the study is waiting for the key exchange, and otherwise null. */
   status(): string | null {
     const hospitals = this.awaited()?.map((hospital) => hospitalNameIn(this.#options.terms, hospital));
-    return hospitals === undefined ? null : `${renderOnServer(sentence('members.waiting', { hospitals }))}.`;
+    return hospitals === undefined ? null : `${renderMessage(sentence('members.waiting', { hospitals }))}.`;
   }
 
   #takeKey(hospital: string, { own: key, connection }: Extract<KeyMessage, { kind: 'own-key' }>): void {

@@ -3,7 +3,7 @@
 
 import { asFailure, Failure, type FailureCode } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import {
   PartialTransfers,
   TransferTransport,
@@ -62,9 +62,9 @@ export function expectOffered(order: OfficeOrder, terms: StudyTerms, view: Offic
   const account = accountOf({ party: 'office', terms, view });
   const isHeld = pendingCount(view.counts)?.training === 'held';
   if (order.kind === 'wait' && account.ending === null && !isHeld && !can(account, 'deadline'))
-    throw sharedFailure('option-invalid', 'deadlineWithoutEffect');
+    throw failureFor('option-invalid', 'deadlineWithoutEffect');
   if (order.kind === 'resume' && isHeld && account.state === 'blocked')
-    throw sharedFailure('option-invalid', 'tooFewToStart');
+    throw failureFor('option-invalid', 'tooFewToStart');
 }
 
 const refused = (reason: string, code: FailureCode = 'option-invalid'): [OfficeAnswer, null] => [

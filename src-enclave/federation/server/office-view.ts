@@ -6,7 +6,7 @@ import { deadlineOf, shortageOf } from '../coordinators/office-orders.ts';
 import { describeShortage } from '../coordinators/coordinator-status.ts';
 import { lateIn } from '../coordinators/response-times.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
-import { renderOnServer } from '../../common/i18n/server-messages.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import { accountOf } from '../../common/schemas/study/account/study-account.ts';
 import { endingSentence } from '../../common/schemas/study/standing.ts';
 import type { OfficeHospital, OfficeView } from '../../common/schemas/study/office.ts';
@@ -100,6 +100,6 @@ export function describeOutcome(terms: StudyTerms, view: OfficeView): string | n
   const { cause, ending } = accountOf({ party: 'office', terms, view });
   if (cause.kind === 'too-few') return describeShortage(withHospitalNames(terms, cause.shortage));
   if (ending === null || ending.cause === 'completed') return null;
-  const ended = `${renderOnServer(endingSentence(withHospitalNames(terms, ending)))}.`;
+  const ended = `${renderMessage(endingSentence(withHospitalNames(terms, ending)))}.`;
   return cause.kind === 'ended' ? ended : `${ended} ${view.sentence}`;
 }

@@ -7,7 +7,7 @@ import { productVersion } from '../../common/base/assets.ts';
 import { systemClock } from '../../common/base/clock.ts';
 import { asFailure, Failure } from '../../common/base/failure.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { approvesSoftware } from '../../security/attestation/context.ts';
 import { encodeEvidence } from '../../security/channel/evidence-message.ts';
 import { expectPrimitives } from '../../security/channel/self-test.ts';
@@ -97,7 +97,7 @@ async function evidenceMaker({
 /** Logs the hospitals that need a pad book. @throws Failure pad-unusable if no hospital could ever connect. */
 async function checkPads(server: StudyServer, { files, pads, log }: ServeOptions): Promise<void> {
   if (server.isFinished) return;
-  if (files.terms.waitsForPads && pads === null) throw sharedFailure('pad-unusable', 'padsNeededToServe');
+  if (files.terms.waitsForPads && pads === null) throw failureFor('pad-unusable', 'padsNeededToServe');
   for (const [hospital, { kind }] of await server.padShortages()) log('pad-book-needed', { hospital, reason: kind });
 }
 

@@ -21,7 +21,7 @@ import {
   isCountFrame,
   type CountMessage,
 } from '../../common/wire/count-messages.ts';
-import { renderOnServer } from '../../common/i18n/server-messages.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
@@ -152,7 +152,7 @@ export class StudyCounts {
     const views = this.views();
     const isOver = isCalledOff(views) || this.#options.terms.counts?.given !== undefined;
     const count = pendingCount(views) ?? (isOver ? views[0] : undefined);
-    return count === undefined ? null : renderOnServer(countStatus(withHospitalNames(this.#options.terms, count)));
+    return count === undefined ? null : renderMessage(countStatus(withHospitalNames(this.#options.terms, count)));
   }
 
   /**

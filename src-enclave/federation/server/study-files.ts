@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Failure, hasCode, orFail } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import { sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
 import { parseStudySecret, readTerms } from '../../security/channel/invitation.ts';
 import { floatTensors, readSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
@@ -90,7 +90,7 @@ function isFolder(path: string): boolean {
 }
 
 function initialAdapterOf(path: string): NamedTensors {
-  return orFail('study-invalid', sharedMessage('studyFileUnreadable', { path }), () =>
+  return orFail('study-invalid', failureMessage('studyFileUnreadable', { path }), () =>
     floatTensors(readSafetensorsFile(path)),
   );
 }

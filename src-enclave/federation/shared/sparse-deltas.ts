@@ -2,7 +2,7 @@
 // delta is replaced by a reference: a vector with its shape and the bytes of its SHA-256. The adapter's hash therefore still covers it.
 
 import { join } from 'node:path';
-import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { elementCount, vectorOf, type NamedTensor, type NamedTensors } from '../../common/base/named-tensors.ts';
 import { digestBytes, digestOfFloats, FloatFiles } from './float-files.ts';
 
@@ -34,7 +34,7 @@ export class DeltaFiles {
 
   /** @param parent The state folder of the server or the client. */
   constructor(parent: string) {
-    this.#files = new FloatFiles(join(parent, 'sparse-deltas'), sharedMessage('sparseDeltasDamaged'));
+    this.#files = new FloatFiles(join(parent, 'sparse-deltas'), failureMessage('sparseDeltasDamaged'));
   }
 
   /** Stores an adapter's deltas, and returns it with references instead. @throws Failure disk-full, no-permission. */
@@ -81,7 +81,7 @@ export class DeltaFiles {
       if (isUntrained(reference) || this.#files.has(digest)) continue;
       const values = (await ask(index))?.get(name)?.values;
       if (values?.length !== elementCount(shapeIn(reference)) || !digestOfFloats(values).equals(digest))
-        throw sharedFailure('message-invalid', 'sentWeightsDiffer');
+        throw failureFor('message-invalid', 'sentWeightsDiffer');
       await this.#files.store(values, digest);
     }
     return this.attach(adapter);

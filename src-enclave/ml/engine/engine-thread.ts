@@ -4,7 +4,7 @@
 import type { Worker } from 'node:worker_threads';
 import { expectDefined } from '../../common/base/expect.ts';
 import { asError, throwIfCancelled } from '../../common/base/failure.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { startRuntimeThread, type RuntimeThread } from './runtime-thread.ts';
 import { unlessCancelled } from './unless-cancelled.ts';
 
@@ -40,11 +40,11 @@ export class EngineThread<Request, Answer> {
       this.#pending.delete(reply.id);
       if (this.#pending.size === 0) worker.unref();
       if ('answer' in reply) pending.resolve(reply.answer);
-      else pending.reject(sharedFailure('engine-failed', 'engineCannotRun', { reason: reply.error }));
+      else pending.reject(failureFor('engine-failed', 'engineCannotRun', { reason: reply.error }));
     });
     worker.on('error', (error) => this.#fail(error));
     worker.on('messageerror', (error) => this.#fail(error));
-    worker.on('exit', () => this.#fail(sharedFailure('engine-failed', 'engineStopped')));
+    worker.on('exit', () => this.#fail(failureFor('engine-failed', 'engineStopped')));
     return worker;
   }
 
@@ -77,7 +77,7 @@ export class EngineThread<Request, Answer> {
 
   /** Stops the thread once the pending requests have finished. */
   async end(): Promise<void> {
-    this.#fault ??= sharedFailure('cancelled', 'engineClosed');
+    this.#fault ??= failureFor('cancelled', 'engineClosed');
     await Promise.allSettled(this.#inFlight);
     await this.#thread?.end();
   }

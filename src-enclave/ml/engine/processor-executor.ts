@@ -5,7 +5,7 @@ import type { Executor, WeightSource, CompiledProgram, Program } from './executo
 import { FallbackExecutor } from './fallback-executor.ts';
 import { OnnxExecutor, type OnnxExecutorOptions } from './onnx/onnx-executor.ts';
 import { WasmExecutor, type WasmExecutorOptions } from './wasm/wasm-executor.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 /**
  * Computes gradients on one executor and everything else on another. A model can then be trained in int8, but calibrated and tested in the
@@ -27,7 +27,7 @@ class MixedExecutor implements Executor {
 
   async compile(program: Program): Promise<CompiledProgram> {
     if (program.gradients.length === 0) return await this.#inference.compile(program);
-    if (this.#openTraining === null) throw sharedFailure('engine-failed', 'engineDisposed');
+    if (this.#openTraining === null) throw failureFor('engine-failed', 'engineDisposed');
     this.#training ??= this.#openTraining();
     return await this.#training.compile(program);
   }

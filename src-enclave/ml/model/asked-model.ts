@@ -1,7 +1,7 @@
 // Turns a decoder into a classifier that is asked a question about each text (docs/guides/asked-classifier.md). The head reads the position
 // at which the model would begin its response. Stored adapters depend on the prompt and on the number of layers, so never change either.
 
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { layerOf } from './adapters/lora.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import { isEncoder } from './config.ts';
@@ -19,7 +19,7 @@ export function forQuestion(checkpoint: Checkpoint, asked: Asked | null): Checkp
   const { config, weights, name } = checkpoint;
   if (isEncoder(config)) {
     checkpoint.close();
-    throw sharedFailure('option-invalid', 'questionNeedsGenerative', { name });
+    throw failureFor('option-invalid', 'questionNeedsGenerative', { name });
   }
   const layers = askedLayers(config.layers);
   const tensors = new Map([...weights.tensors].filter(([tensor]) => (layerOf(tensor) ?? 0) < layers));
@@ -68,5 +68,5 @@ export function expectRoomForText(
   const { before, after } = questionTokens(tokenizer, question);
   const [taken, limit] = [before.length + after.length, Math.min(maxTokens, Math.floor((window ?? Infinity) / 2))];
   if (taken + minTextTokens <= limit) return;
-  throw sharedFailure('option-invalid', 'questionTooLong', { taken: String(taken), limit: String(limit) });
+  throw failureFor('option-invalid', 'questionTooLong', { taken: String(taken), limit: String(limit) });
 }

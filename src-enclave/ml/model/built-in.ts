@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { assetPath } from '../../common/base/assets.ts';
 import { orFail } from '../../common/base/failure.ts';
-import { sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import { clinicalModel, generalModel, notesModel, type DistilledModel } from '../../common/options/built-in-models.ts';
 import type { LowRankUpdate } from './weights/merged-store.ts';
 import { floatTensor, readSafetensorsFile } from './weights/safetensors-file.ts';
@@ -32,7 +32,7 @@ const configSchema = z.object({ r: z.int().positive(), lora_alpha: z.number() })
 /** @throws Failure model-corrupt, model-missing. */
 export function readDistillation(model: DistilledModel = clinicalModel): Distillation {
   const folder = assetPath('models', model);
-  const { r: rank, lora_alpha: alpha } = orFail('model-corrupt', sharedMessage('builtInDamaged', { model }), () =>
+  const { r: rank, lora_alpha: alpha } = orFail('model-corrupt', failureMessage('builtInDamaged', { model }), () =>
     configSchema.parse(JSON.parse(readFileSync(join(folder, 'adapter_config.json'), 'utf8'))),
   );
   const file = join(folder, 'adapter_model.safetensors');

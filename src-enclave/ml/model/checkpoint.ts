@@ -8,7 +8,7 @@ import { basename, extname, join, resolve } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure, orFail } from '../../common/base/failure.ts';
 import { elementCount } from '../../common/base/named-tensors.ts';
-import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { isEncoder, type ModelConfig } from './config.ts';
 import { adaptableLinears } from './families/architectures.ts';
 import { expectedTensors } from './family-tensors.ts';
@@ -56,13 +56,13 @@ export type Checkpoint = {
  * @throws Failure model-missing, model-corrupt, model-unsupported.
  */
 export function openCheckpoint(path: string): Checkpoint {
-  if (!existsSync(path)) throw sharedFailure('model-missing', 'noModelAtPath', { path });
+  if (!existsSync(path)) throw failureFor('model-missing', 'noModelAtPath', { path });
   const absolute = resolve(path);
   const distilled = distilledModelIn(absolute);
   if (distilled) return openDistilled(distilled);
   if (statSync(absolute).isDirectory()) return openFolder(absolute);
   if (extname(absolute).toLowerCase() === '.gguf') return openGgufCheckpoint(absolute);
-  throw sharedFailure('model-missing', 'notAModel', { name: basename(path) });
+  throw failureFor('model-missing', 'notAModel', { name: basename(path) });
 }
 
 /** Returns the model with every matrix as int8 rows. Matrices that are not already stored that way are quantised when read. */
@@ -124,7 +124,7 @@ function openGgufCheckpoint(path: string): Checkpoint {
 function expectSpecialTokens(tokenizer: TextTokenizer, config: ModelConfig, name: string): TextTokenizer {
   if (!isEncoder(config)) return tokenizer;
   if (tokenizer.encode('', { addSpecialTokens: true }).ids.length >= 2) return tokenizer;
-  throw sharedFailure('tokenizer-invalid', 'tokenizerWithoutSpecials', { name, type: config.modelType });
+  throw failureFor('tokenizer-invalid', 'tokenizerWithoutSpecials', { name, type: config.modelType });
 }
 
 function checked<T>(opened: WeightStore | GgufFile, make: () => T): T {
@@ -171,7 +171,7 @@ function expectFamilyTensors(weights: CanonicalStore, config: ModelConfig, model
       // If the tensor exists in an unsupported block format, reading it makes the store report that.
       expectReadableOrMissing(weights, name, modelName);
     } else if (found.shape.length !== shape.length || found.shape.some((size, i) => size !== shape[i])) {
-      throw sharedFailure('model-corrupt', 'modelInconsistent', {
+      throw failureFor('model-corrupt', 'modelInconsistent', {
         model: modelName,
         tensor: name,
         found: found.shape.join(', '),
@@ -187,20 +187,19 @@ function expectReadableOrMissing(weights: CanonicalStore, name: string, modelNam
   } catch (error) {
     if (error instanceof Failure && error.code === 'model-unsupported') throw error;
   }
-  throw sharedFailure('model-corrupt', 'modelLacksTensor', { model: modelName, tensor: name });
+  throw failureFor('model-corrupt', 'modelLacksTensor', { model: modelName, tensor: name });
 }
 
 function readConfig(folder: string): ModelConfig {
   const path = join(folder, 'config.json');
   const shownName = `${basename(folder)}/config.json`;
-  if (!existsSync(path)) throw sharedFailure('model-missing', 'modelWithoutConfig', { folder: basename(folder) });
-  if (statSync(path).size > MAX_CONFIG_BYTES)
-    throw sharedFailure('model-corrupt', 'configTooLarge', { name: shownName });
+  if (!existsSync(path)) throw failureFor('model-missing', 'modelWithoutConfig', { folder: basename(folder) });
+  if (statSync(path).size > MAX_CONFIG_BYTES) throw failureFor('model-corrupt', 'configTooLarge', { name: shownName });
   return parseModelConfig(parseJson(readFileSync(path, 'utf8'), shownName), shownName);
 }
 
 function parseJson(text: string, shownName: string): unknown {
-  return orFail('model-corrupt', sharedMessage('configNotJson', { name: shownName }), () => JSON.parse(text));
+  return orFail('model-corrupt', failureMessage('configNotJson', { name: shownName }), () => JSON.parse(text));
 }
 
 function mostUsedFormat(weights: WeightStore): string {

@@ -5,7 +5,7 @@ import { addProximalGradient } from '../aggregation/fedprox.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { cancellation, Failure } from '../../common/base/failure.ts';
 import { createRandom } from '../../common/base/random.ts';
-import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
 import {
   adamWSettings,
@@ -89,7 +89,7 @@ export class Diverged extends Failure {
   constructor(step: number) {
     super(
       'engine-failed',
-      step === 1 ? sharedMessage('outputNotFinite') : sharedMessage('diverged', { step: String(step) }),
+      step === 1 ? failureMessage('outputNotFinite') : failureMessage('diverged', { step: String(step) }),
     );
     this.step = step;
   }
@@ -126,7 +126,7 @@ export class Trainer {
     options: TrainerOptions,
     start: { readonly initial: Float32Array } | { readonly snapshot: TrainerSnapshot; readonly inPlace?: true },
   ) {
-    if (texts.length === 0) throw sharedFailure('data-empty', 'nothingToTrain');
+    if (texts.length === 0) throw failureFor('data-empty', 'nothingToTrain');
     this.#session = session;
     this.#texts = texts;
     this.#options = options;

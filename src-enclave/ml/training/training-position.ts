@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { decodeStoredFrame, encodeStoredFrame } from '../../common/wire/tensor-frame.ts';
 import type { TrainerSnapshot } from './trainer.ts';
 import { safeguardFields, type SafeguardState } from './safeguards.ts';
@@ -53,6 +53,6 @@ export function readTrainingPosition(bytes: Uint8Array): TrainingPosition {
     const safeguards = { watch, earlyStopping, best: tensors?.get('best')?.values ?? null };
     return { ...round, safeguards, snapshot: { step, lossSum, parameters, firstMoment, secondMoment } };
   } catch (error) {
-    throw sharedFailure('run-invalid', 'trainingJournalUnreadable', {}, { cause: error });
+    throw failureFor('run-invalid', 'trainingJournalUnreadable', {}, { cause: error });
   }
 }

@@ -8,7 +8,8 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure, failureFromRecord, hasCode, recordOfFailure, type Phrase } from '../../common/base/failure.ts';
-import { failureWith, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureWith } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
 import {
   bookSchema,
@@ -63,7 +64,7 @@ export function openPads(root: string): Pads {
       return registerSchema.parse(JSON.parse(await readFile(registerPath, 'utf8'))).books;
     } catch (error) {
       if (hasCode(error, 'ENOENT')) return [];
-      throw unusable(phrase('padListUnreadable'), error);
+      throw unusable(sentence('failures.padListUnreadable'), error);
     }
   };
   const writeRegister = async (books: readonly Registered[]): Promise<void> => {
@@ -90,7 +91,7 @@ export function openPads(root: string): Pads {
 
   const find = async (id: string): Promise<Place> => {
     const [place] = await deduplicateBooks((await places()).filter(({ record }) => record.id === id));
-    if (place === undefined) throw unusable(phrase('padGone'));
+    if (place === undefined) throw unusable(sentence('failures.padGone'));
     return place;
   };
 
@@ -105,10 +106,10 @@ export function openPads(root: string): Pads {
         const real = await realpath(path);
         for (const other of await places())
           if (other.record.id === id && other.record.state !== 'missing' && (await realOf(other.path)) !== real)
-            throw unusable(phrase('padCopy', { name: other.record.name }));
+            throw unusable(sentence('failures.padCopy', { name: other.record.name }));
         if (dirname(real) === (await realOf(shelf))) return { id };
         const others = (await readRegister()).filter((known) => known.id !== id);
-        if (others.length >= maxBooks) throw unusable(phrase('padListFull', { limit: maxBooks }));
+        if (others.length >= maxBooks) throw unusable(sentence('failures.padListFull', { limit: maxBooks }));
         await writeRegister([...others, { ...book, path }]);
         return { id };
       }),
@@ -122,7 +123,7 @@ export function openPads(root: string): Pads {
           return;
         }
         await find(id);
-        throw unusable(phrase('padListed'));
+        throw unusable(sentence('failures.padListed'));
       }),
 
     shelf: async () => {
@@ -148,10 +149,10 @@ const reasons: Readonly<Record<PadBookRecord['state'], Phrase | null>> = {
   ready: null,
   low: null,
   'in-use': null,
-  empty: phrase('padEmpty'),
-  missing: phrase('padMissing'),
-  damaged: phrase('padDamaged'),
-  cloned: phrase('padCloned'),
+  empty: sentence('failures.padEmpty'),
+  missing: sentence('failures.padMissing'),
+  damaged: sentence('failures.padDamaged'),
+  cloned: sentence('failures.padCloned'),
 };
 
 function unusable(message: Phrase, cause?: unknown): Failure {
@@ -164,7 +165,7 @@ async function expectBook(path: string): Promise<Book> {
   } catch (error) {
     throw error instanceof Failure && error.code === 'run-invalid'
       ? failureFromRecord({ ...recordOfFailure(error), code: 'pad-unusable' }, { cause: error })
-      : unusable(phrase('notAPadBook'), error);
+      : unusable(sentence('failures.notAPadBook'), error);
   }
 }
 

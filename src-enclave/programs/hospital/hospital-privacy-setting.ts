@@ -6,7 +6,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { orFail } from '../../common/base/failure.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
-import { failureFor, failureMessage, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { hasNoiseKey } from '../../security/privacy/noise-key.ts';
 import { reportedLoss, wantedPrivacySchema, type WantedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
@@ -49,7 +50,9 @@ export async function ownPrivacyIn(
   if (given !== undefined && !hadNoise && (await hasBegun())) {
     const epsilon = (kept ?? ofTerms)?.epsilon;
     const before =
-      epsilon === undefined ? phrase('withoutPrivacy') : phrase('withEpsilon', { epsilon: String(epsilon) });
+      epsilon === undefined
+        ? sentence('failures.withoutPrivacy')
+        : sentence('failures.withEpsilon', { epsilon: String(epsilon) });
     throw failureFor('option-invalid', 'ownPrivacyTooLate', { before });
   }
   await writeFileAtomically(file, `${JSON.stringify(given ?? null)}\n`, 0o600);

@@ -3,7 +3,8 @@
 
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { unsafeRequest } from '../../federation/participants/secure-fedsgd-participant.ts';
@@ -198,7 +199,7 @@ class KeyExchange {
     if (state === 'asked' && canTrust) throw failureFor('members-not-confirmed', 'membersCodeOrTrust', { code });
     if (state === 'asked')
       throw failureFor('members-not-confirmed', 'membersCodeNeeded', {
-        problem: phrase(pinned === null ? 'membersCodeUnconfirmed' : 'membersCodeDiffers'),
+        problem: sentence(pinned === null ? 'failures.membersCodeUnconfirmed' : 'failures.membersCodeDiffers'),
         code,
       });
     for (const [hospital, own] of byHospital) {

@@ -4,7 +4,8 @@
 import { Arrivals } from '../../common/base/message-queue.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import type { Failure, FailureCode, Phrase } from '../../common/base/failure.ts';
-import { failureFor, failureWith, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureWith } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import {
   noBytes,
@@ -24,21 +25,21 @@ type EnclaveEnd = {
  * The reasons that a server may give for closing the connection. They are not authenticated, so they only select which failure is reported.
  */
 const refusals: Readonly<Record<string, readonly [FailureCode, Phrase]>> = {
-  'policy-mismatch': ['policy-refused', phrase('serverPolicyDiffers')],
-  'version-unsupported': ['channel-refused', phrase('serverProtocolDiffers')],
-  'invitation-expired': ['invitation-expired', phrase('serverFindsExpired')],
-  'enrolment-refused': ['enrolment-refused', phrase('serverRefusesEnrolment')],
-  'machine-refused': ['machine-refused', phrase('serverRefusesMachine')],
-  'no-evidence': ['machine-refused', phrase('serverNeedsEvidence')],
-  'finished-invalid': ['enrolment-refused', phrase('serverOfOtherStudy')],
-  'folder-copied': ['folder-copied', phrase('serverFindsCopy')],
-  'disk-full': ['transport-closed', phrase('serverDiskFull')],
-  'pad-unusable': ['pad-unusable', phrase('padUnusableOnServer')],
-  'pad-empty': ['pad-unusable', phrase('padEmptyOnServer')],
-  'pad-missing': ['pad-unusable', phrase('padMissingOnServer')],
-  'pad-damaged': ['pad-unusable', phrase('padDamagedOnServer')],
-  'pad-forged': ['pad-unusable', phrase('padSidesDiffer')],
-  'pad-other-book': ['pad-unusable', phrase('padOtherOnServer')],
+  'policy-mismatch': ['policy-refused', sentence('failures.serverPolicyDiffers')],
+  'version-unsupported': ['channel-refused', sentence('failures.serverProtocolDiffers')],
+  'invitation-expired': ['invitation-expired', sentence('failures.serverFindsExpired')],
+  'enrolment-refused': ['enrolment-refused', sentence('failures.serverRefusesEnrolment')],
+  'machine-refused': ['machine-refused', sentence('failures.serverRefusesMachine')],
+  'no-evidence': ['machine-refused', sentence('failures.serverNeedsEvidence')],
+  'finished-invalid': ['enrolment-refused', sentence('failures.serverOfOtherStudy')],
+  'folder-copied': ['folder-copied', sentence('failures.serverFindsCopy')],
+  'disk-full': ['transport-closed', sentence('failures.serverDiskFull')],
+  'pad-unusable': ['pad-unusable', sentence('failures.padUnusableOnServer')],
+  'pad-empty': ['pad-unusable', sentence('failures.padEmptyOnServer')],
+  'pad-missing': ['pad-unusable', sentence('failures.padMissingOnServer')],
+  'pad-damaged': ['pad-unusable', sentence('failures.padDamagedOnServer')],
+  'pad-forged': ['pad-unusable', sentence('failures.padSidesDiffer')],
+  'pad-other-book': ['pad-unusable', sentence('failures.padOtherOnServer')],
 };
 
 /** Converts the reason why a connection was closed to the failure that the hospital reports. A refusal has that reason as its cause. */

@@ -8,7 +8,8 @@ import { acceptPolicy, PolicyFileError } from '../../security/attestation/policy
 import type { Check, CheckId, VerifiedEvidence } from '../../security/attestation/proved.ts';
 import type { Clock } from '../../common/base/clock.ts';
 import { Failure, type FailureCode, type FailureMessage, type Phrase } from '../../common/base/failure.ts';
-import { failureFor, failureMessage, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { decodeEvidence } from '../../security/channel/evidence-message.ts';
 import { isSignedByServer } from '../../security/channel/server-identity.ts';
 import {
@@ -22,7 +23,10 @@ import {
 function clockNote(clockSkewMs: number | null): Phrase | null {
   if (clockSkewMs === null || Math.abs(clockSkewMs) <= clockToleranceMs) return null;
   const count = Math.round(Math.abs(clockSkewMs) / 60_000);
-  return phrase('clockSkew', { count, direction: phrase(clockSkewMs > 0 ? 'clockAhead' : 'clockBehind') });
+  return sentence('failures.clockSkew', {
+    count,
+    direction: sentence(clockSkewMs > 0 ? 'failures.clockAhead' : 'failures.clockBehind'),
+  });
 }
 
 const datesInCode = /expired|not-yet-valid/;

@@ -1,16 +1,14 @@
 // Chooses the sentences of the page for colleagues. Their text is in common/i18n/en/colleagues-page.ts.
 
-import { colleaguesPage as de } from '../../common/i18n/de/colleagues-page.ts';
-import { colleaguesPage as en } from '../../common/i18n/en/colleagues-page.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
-import { messagesIn, messagesOf } from '../../common/i18n/sentence.ts';
+import { messagesOf } from '../../common/i18n/sentence.ts';
 import { attackAccuracyPercent } from '../../common/schemas/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../common/schemas/tasks/index.ts';
 import { anyOf, reportMessages } from '../report-messages.ts';
 import type { PageFacts } from './page-facts.ts';
 import { minShownCount } from '../../common/schemas/study/count-terms.ts';
 
-export const pageMessages = { en: messagesIn<typeof en>(en, 'en'), de: messagesIn<typeof en>(de, 'de') };
+export const pageMessages = messagesOf('colleaguesPage');
 export type PageMessages = typeof pageMessages.en;
 const numberWords = messagesOf('numbers');
 

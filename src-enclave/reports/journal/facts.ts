@@ -8,7 +8,7 @@ import type { Reading } from '../../common/options/reading.ts';
 import type { Contender, CountView, Feasibility, Figures } from '../../common/schemas/study/counts.ts';
 import { isGenerative, type Task } from '../../common/schemas/tasks/index.ts';
 import type { Aggregation } from '../../common/wire/aggregation-rule.ts';
-import type { Argument } from '../../common/i18n/sentence.ts';
+import type { Wording } from '../../common/base/failure.ts';
 import { otherLinearStage } from '../../common/i18n/kept-messages.ts';
 import type { ResultModel } from '../../common/schemas/results/result-model.ts';
 import type { ConsentShare, RunConsent } from '../../common/schemas/datasets/consent-share.ts';
@@ -53,14 +53,14 @@ export type LocalRows = {
 /** What happened, with the settings that the methods state. */
 export type Training = ResultModel & {
   readonly aggregation: Aggregation;
-  readonly adapter: Argument;
+  readonly adapter: Wording;
   readonly isLora: boolean;
   /** The hyperparameters in words. */
-  readonly settings: Argument;
+  readonly settings: Wording;
   /** How DP-SGD drew each step's patients, which replaces the batch size. It is `byHospital` if that differs between hospitals. */
   readonly sampling: Pick<DpSchedule, 'sampleRate' | 'steps'> | 'byHospital' | null;
   /** The hyperparameters that the server adapted to the number of rows, so that `settings` has only their values for large datasets. */
-  readonly fitted: readonly Argument[];
+  readonly fitted: readonly Wording[];
   /** The planned epochs. Null if they were chosen after the linear stage. */
   readonly epochs: number | null;
   /** The epochs that ran, apart from a linear stage. A hospital knows them for its own rows, and a study office does not know them. */

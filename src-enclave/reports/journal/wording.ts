@@ -3,9 +3,7 @@
 import type { Interval } from '../../common/schemas/results/confidence-intervals.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
 import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
-import { paper as de } from '../../common/i18n/de/paper.ts';
-import { paper as en } from '../../common/i18n/en/paper.ts';
-import { messagesIn } from '../../common/i18n/sentence.ts';
+import { messagesOf } from '../../common/i18n/sentence.ts';
 
 export function wordingIn(language: ResultLanguage) {
   const format = formatIn(language);
@@ -15,7 +13,7 @@ export function wordingIn(language: ResultLanguage) {
   return {
     ...format,
     language,
-    say: messagesIn<typeof en>({ en, de }[language], language),
+    say: messagesOf('paper')[language],
     /** Formats a proportion with its confidence interval, such as "81.0% (60.0–92.3)". */
     share: (value: number, range?: Interval | null): string =>
       percent(value) + between(range, (end) => number(100 * end, 1)),

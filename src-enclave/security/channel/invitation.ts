@@ -17,7 +17,7 @@ import {
 import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
 import { membershipOf } from './membership.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
-import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { isFromNewerRelease, newerReleaseMessage } from '../../common/schemas/study/newer-release.ts';
 
@@ -30,7 +30,7 @@ const maxFileBytes = 2_000_000;
 export function parseStudySecret(bytes: Uint8Array): Uint8Array {
   const secret = Buffer.from(Buffer.from(bytes).toString('utf8').trim(), 'hex');
   if (secret.length === 32) return secret;
-  throw sharedFailure('study-invalid', 'studySecretDamaged');
+  throw failureFor('study-invalid', 'studySecretDamaged');
 }
 
 /** Returns the hash of the terms (64 hexadecimal digits), which is what a hospital approves. */
@@ -120,16 +120,16 @@ export type CheckedInvitation = {
  */
 export function readInvitation(bytes: Uint8Array, officeKey: string | null = null): CheckedInvitation {
   const refused = (what: FailureMessage, error?: unknown): Failure =>
-    sharedFailure('invitation-invalid', 'invitationRefused', { problem: what.sentence }, { cause: error });
+    failureFor('invitation-invalid', 'invitationRefused', { problem: what.sentence }, { cause: error });
   // Recognise a safetensors file, which starts with the length of its header followed by JSON.
   if (Buffer.from(bytes.subarray(8, 100_000)).includes('{"cloister":'))
-    throw sharedFailure('invitation-invalid', 'invitationIsServerFile');
-  if (bytes.length > maxFileBytes) throw refused(sharedMessage('invitationTooLarge'));
+    throw failureFor('invitation-invalid', 'invitationIsServerFile');
+  if (bytes.length > maxFileBytes) throw refused(failureMessage('invitationTooLarge'));
   let json: unknown;
   try {
     json = parseJsonBytes(bytes);
   } catch (error) {
-    throw refused(sharedMessage('notAnInvitation'), error);
+    throw refused(failureMessage('notAnInvitation'), error);
   }
   const parsed = invitationFileSchema.safeParse(json);
   if (isFromNewerRelease(invitationFileSchema, json))
@@ -138,7 +138,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
       translatable(newerReleaseMessage('This invitation'), 'fileOfNewerRelease'),
       { cause: parsed.error },
     );
-  if (!parsed.success) throw refused(sharedMessage('invitationMalformed'), parsed.error);
+  if (!parsed.success) throw refused(failureMessage('invitationMalformed'), parsed.error);
   const { invitation, signature } = parsed.data;
   const key = Buffer.from(signature.key, 'base64');
   const isSigned = verify(
@@ -147,11 +147,11 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     ed25519PublicKey(key),
     Buffer.from(signature.value, 'base64'),
   );
-  if (!isSigned) throw refused(sharedMessage('invitationUnsigned', { office: invitation.terms.office }));
+  if (!isSigned) throw refused(failureMessage('invitationUnsigned', { office: invitation.terms.office }));
   if (officeKey !== null && officeKey.toLowerCase() !== key.toString('hex'))
-    throw refused(sharedMessage('invitationOfOtherKey'));
+    throw refused(failureMessage('invitationOfOtherKey'));
   if (!everyoneIn(invitation.terms).includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)
-    throw refused(sharedMessage('invitationForOutsider'));
+    throw refused(failureMessage('invitationForOutsider'));
   return { invitation, officeKey: key.toString('hex'), termsHash: termsHash(invitation.terms) };
 }
 
@@ -160,7 +160,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
  * @throws Failure study-invalid.
  */
 export function readTerms(bytes: Uint8Array): StudyTerms {
-  const invalid = sharedMessage('studyFileInvalid');
+  const invalid = failureMessage('studyFileInvalid');
   const json = orFail('study-invalid', invalid, () => parseJsonBytes(bytes));
   const message = isFromNewerRelease(termsSchema, json)
     ? translatable(newerReleaseMessage('This study file'), 'fileOfNewerRelease')

@@ -9,7 +9,7 @@ import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { asFailure } from '../../common/base/failure.ts';
 import { isFolderTaken, isLockFile, withFolderLock } from '../../common/base/folder-lock.ts';
 import { writeAll } from '../../common/base/write-all.ts';
-import { sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureMessage } from '../../common/i18n/failure-messages.ts';
 import {
   bookFile,
   bookSchema,
@@ -80,7 +80,7 @@ export async function issuePadBook(
   try {
     await mkdir(issued.folder, { mode: 0o700 });
     try {
-      await withFolderLock(issued.folder, sharedMessage('padInUse'), async () => {
+      await withFolderLock(issued.folder, failureMessage('padInUse'), async () => {
         await writePads(issued, key, header);
         await writeFileAtomically(join(issued.folder, serverKeyFile), key, 0o600);
         await writeFileAtomically(join(issued.folder, bookFile), `${JSON.stringify(book, null, 2)}\n`, 0o600);

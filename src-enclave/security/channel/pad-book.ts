@@ -12,7 +12,7 @@ import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { isFolderTaken, takeFolder, type FolderLock } from '../../common/base/folder-lock.ts';
 import { openJournal, peekJournal, type JournalEntry } from '../../common/base/journal.ts';
 import { writeAll } from '../../common/base/write-all.ts';
-import { sharedFailure, sharedMessage } from '../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { ChannelError } from './errors.ts';
 import { PadMarks, type Marks, type MarksStore, type PadSizes } from './pad-marks.ts';
 
@@ -57,7 +57,7 @@ export type OpenPad = Pick<PadBook, 'marks' | 'take' | 'eraseSkipped' | 'close'>
 };
 
 function damaged(options?: ErrorOptions): Failure {
-  return sharedFailure('run-invalid', 'padDamaged', {}, options);
+  return failureFor('run-invalid', 'padDamaged', {}, options);
 }
 
 /**
@@ -87,7 +87,7 @@ export async function createPadBook(
     }
   } catch (error) {
     for (const folder of made) await rm(folder, { recursive: true, force: true });
-    if (hasCode(error, 'EEXIST')) throw sharedFailure('run-exists', 'padNameTaken', {}, { cause: error });
+    if (hasCode(error, 'EEXIST')) throw failureFor('run-exists', 'padNameTaken', {}, { cause: error });
     throw asFailure(error, 'creating the pad book', 'try again');
   }
 }
@@ -123,7 +123,7 @@ export async function readBook(folder: string): Promise<Book> {
   try {
     text = await readFile(join(folder, bookFile), 'utf8');
   } catch (error) {
-    throw sharedFailure('run-missing', 'padBookAbsent', {}, { cause: error });
+    throw failureFor('run-missing', 'padBookAbsent', {}, { cause: error });
   }
   try {
     return bookSchema.parse(JSON.parse(text));
@@ -233,7 +233,7 @@ export class PadBook {
    */
   static async open(folder: string, sizes: Omit<PadSizes, 'half'> = usualSizes): Promise<PadBook> {
     const book = await inspectPadBook(folder);
-    const lock = await takeFolder(folder, sharedMessage('padInUse'));
+    const lock = await takeFolder(folder, failureMessage('padInUse'));
     try {
       const marks = await PadMarks.open(await journalledMarks(folder), { half: book.halfBytes, ...sizes });
       const file = await open(join(folder, padFile), 'r+');
@@ -308,7 +308,7 @@ async function overwrite(path: string, length: number): Promise<void> {
  */
 export async function burnPadBook(folder: string): Promise<void> {
   const { halfBytes, owner } = await inspectPadBook(folder);
-  const lock = await takeFolder(folder, sharedMessage('padInUse'));
+  const lock = await takeFolder(folder, failureMessage('padInUse'));
   try {
     await overwrite(join(folder, padFile), 2 * halfBytes);
     if (owner) await overwrite(join(folder, serverKeyFile), serverKeyBytes);

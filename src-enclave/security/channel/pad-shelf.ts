@@ -4,7 +4,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { ChannelError } from './errors.ts';
 import { bookFile, PadBook, readBook, readPadBookStatus, type Book, type Owner, type PadStatus } from './pad-book.ts';
 import { usableBytes } from './pad-marks.ts';
@@ -36,8 +36,8 @@ async function singleBook(folder: string, owner: Owner): Promise<ShelvedBook> {
   const issuedFor = status.book.owner;
   if (issuedFor === undefined || belongsTo(status.book, owner)) return { ...status, folder };
   throw issuedFor.termsHash === owner.termsHash
-    ? sharedFailure('pad-unusable', 'padOfOtherHospital', { hospital: issuedFor.hospital })
-    : sharedFailure('pad-unusable', 'padOfOtherStudy');
+    ? failureFor('pad-unusable', 'padOfOtherHospital', { hospital: issuedFor.hospital })
+    : failureFor('pad-unusable', 'padOfOtherStudy');
 }
 
 /**
@@ -49,10 +49,10 @@ export async function booksIn(folder: string, owner: Owner): Promise<readonly Sh
   const read = await Promise.allSettled((await foldersOnShelf(folder, owner)).map((one) => singleBook(one, owner)));
   const books = read.flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
   if (new Set(books.map(({ book }) => book.id)).size < books.length)
-    throw sharedFailure('pad-unusable', 'padTwiceInFolder', { folder });
+    throw failureFor('pad-unusable', 'padTwiceInFolder', { folder });
   if (books.length > 0) return books.toSorted((one, other) => one.book.createdAt.localeCompare(other.book.createdAt));
   throw (
-    read.find((one) => one.status === 'rejected')?.reason ?? sharedFailure('pad-unusable', 'padNotInFolder', { folder })
+    read.find((one) => one.status === 'rejected')?.reason ?? failureFor('pad-unusable', 'padNotInFolder', { folder })
   );
 }
 

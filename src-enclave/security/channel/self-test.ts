@@ -13,7 +13,7 @@ import {
   sign,
   verify,
 } from 'node:crypto';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 /** The DER prefixes that precede the 32 bytes of each kind of key (RFC 8410). */
@@ -131,6 +131,5 @@ function answerOf({ compute }: KnownAnswer): string | null {
  */
 export function expectPrimitives(): void {
   const broken = failedPrimitives();
-  if (broken.length > 0)
-    throw sharedFailure('engine-failed', 'cryptoSelfTestFailed', { algorithms: broken.join(', ') });
+  if (broken.length > 0) throw failureFor('engine-failed', 'cryptoSelfTestFailed', { algorithms: broken.join(', ') });
 }

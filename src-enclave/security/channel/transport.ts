@@ -5,7 +5,7 @@ import { Arrivals } from '../../common/base/message-queue.ts';
 import { expectPositiveInteger } from '../../common/base/expect.ts';
 import type { Failure } from '../../common/base/failure.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
 
 export type Transport = {
@@ -108,5 +108,5 @@ function plus({ frames, bytes }: TrafficCount, frame: Uint8Array): TrafficCount 
 }
 
 function closed(): Failure {
-  return sharedFailure('transport-closed', 'coordinatorDisconnected');
+  return failureFor('transport-closed', 'coordinatorDisconnected');
 }

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
 import type { Failure } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { fileKeyOf } from './sealed-stream.ts';
 import { numberedNonce, seal, tagBytes, unseal } from '../../common/base/aes-gcm.ts';
 
@@ -33,7 +33,7 @@ function openRecord(key: Uint8Array, index: number, sealed: Uint8Array): Buffer 
 }
 
 function damaged(): Failure {
-  return sharedFailure('dataset-damaged', 'sealedRecordsDamaged');
+  return failureFor('dataset-damaged', 'sealedRecordsDamaged');
 }
 
 /**

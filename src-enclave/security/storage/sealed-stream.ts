@@ -6,7 +6,7 @@
 import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes } from 'node:crypto';
 import { open, rm, type FileHandle } from 'node:fs/promises';
 import { asFailure, hasCode, whileDoing, type Failure } from '../../common/base/failure.ts';
-import { sharedFailure } from '../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 const magic = Buffer.from('CLSEAL01', 'latin1');
 const saltBytes = 32;
@@ -40,7 +40,7 @@ export async function createSealed(path: string, key: Uint8Array): Promise<Seale
   const salt = randomBytes(saltBytes);
   const fileKey = fileKeyOf(key, salt);
   const file = await open(path, 'wx', 0o600).catch((error: unknown) => {
-    if (hasCode(error, 'EEXIST')) throw sharedFailure('run-exists', 'sealedNameTaken');
+    if (hasCode(error, 'EEXIST')) throw failureFor('run-exists', 'sealedNameTaken');
     throw asFailure(error, 'writing stored data', 'try again');
   });
   const hash = createHash('sha256');
@@ -167,7 +167,7 @@ function opened(sealed: Buffer, fileKey: Uint8Array, nonce: Uint8Array): Buffer 
 
 async function openToRead(path: string): Promise<FileHandle> {
   return await open(path, 'r').catch((error: unknown) => {
-    if (hasCode(error, 'ENOENT', 'ENOTDIR')) throw sharedFailure('dataset-missing', 'storedCopyMissing');
+    if (hasCode(error, 'ENOENT', 'ENOTDIR')) throw failureFor('dataset-missing', 'storedCopyMissing');
     throw asFailure(error, 'reading stored data', 'try again');
   });
 }
@@ -191,5 +191,5 @@ function nonceOf(chunk: number, isLast: boolean): Buffer {
 }
 
 function damaged(cause?: unknown): Failure {
-  return sharedFailure('dataset-damaged', 'storedCopyAltered', {}, { cause });
+  return failureFor('dataset-damaged', 'storedCopyAltered', {}, { cause });
 }

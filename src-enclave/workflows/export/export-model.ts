@@ -27,7 +27,7 @@ import { loraGguf, mergedGguf } from './gguf.ts';
 import { encoderOnnx } from './onnx.ts';
 import { mergedSafetensors } from './safetensors.ts';
 import { writeFiles, type WriteControls, type WrittenFile } from './write-files.ts';
-import { expectSupport } from '../../common/schemas/tasks/index.ts';
+import { expectSupport } from '../../common/schemas/tasks/expect-support.ts';
 import { expectMayTake } from '../../ml/model/adapters/sealed-adapter.ts';
 
 const formats: Readonly<Record<ExportFormat, (job: ExportJob) => Exported>> = {

@@ -3,7 +3,8 @@
 
 import type { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { ExportFormat, Precision } from '../../common/schemas/results/export-formats.ts';
 import type { InferenceModel } from '../runs/open-adapter.ts';
 
@@ -55,6 +56,7 @@ export const codeBlock = (language: string, ...lines: readonly string[]): readon
  * Builds the failure for something that `format` cannot hold. `instead` is a format that can, or null if only the adapter's own folder can.
  */
 export function cannotHold(format: ExportFormat, what: string, instead: ExportFormat | null): Failure {
-  const remedy = instead === null ? phrase('noExportFormat') : phrase('exportInstead', { format: instead });
+  const remedy =
+    instead === null ? sentence('failures.noExportFormat') : sentence('failures.exportInstead', { format: instead });
   return failureFor('option-invalid', 'formatCannotHold', { format, what, remedy });
 }

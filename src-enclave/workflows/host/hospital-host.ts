@@ -4,7 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../../common/base/expect.ts';
 import { asError, Failure, failureFromRecord, recordOfFailure } from '../../common/base/failure.ts';
-import { ownModule } from '../../common/base/source-program.ts';
+import { ownModule, smallHeap } from '../../common/base/source-program.ts';
 import type { CountedBytes } from '../../security/ledger/egress.ts';
 import { RemoteFailure } from '../../common/ipc/contract.ts';
 import {
@@ -30,8 +30,8 @@ import type { Fork, ProcessExit } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { openRelay, proxyOfEnvironment, type Relay } from './relay.ts';
 import { openTunnel } from './tunnel.ts';
-import { smallHeap } from '../../common/base/source-program.ts';
-import { failureFor, failureMessage, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import { grantJson } from '../../security/storage/key-grant.ts';
@@ -134,13 +134,16 @@ export type HospitalProcess = {
 export class HospitalKilled extends Failure {
   constructor({ code, isOutOfMemory }: ProcessExit, isOffice: boolean) {
     const how = isOutOfMemory
-      ? phrase('exitOutOfMemory')
+      ? sentence('failures.exitOutOfMemory')
       : code === null
-        ? phrase('exitKilled')
-        : phrase('exitCode', { code: String(code) });
+        ? sentence('failures.exitKilled')
+        : sentence('failures.exitCode', { code: String(code) });
     super(
       'engine-failed',
-      failureMessage('processKilled', { process: phrase(isOffice ? 'officeProcess' : 'hospitalProcess'), how }),
+      failureMessage('processKilled', {
+        process: sentence(isOffice ? 'failures.officeProcess' : 'failures.hospitalProcess'),
+        how,
+      }),
     );
   }
 }

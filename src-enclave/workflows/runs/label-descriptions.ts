@@ -1,7 +1,8 @@
 // Reads `--meanings` and decides which descriptions a head starts from (training/head-first/described-head.ts).
 // `train`, `simulate` and `study` all set the initial adapter here, so a server needs to know only which labels are described.
 
-import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { acceptsDescriptions } from '../../common/schemas/dp/noise-costs.ts';
@@ -29,7 +30,7 @@ export function meaningsOf(text: string, labels: readonly string[]): Record<stri
       if (labels.includes(label.trim()) && meaning !== '') return [label.trim(), meaning];
       throw failureFor('option-invalid', 'descriptionsMalformed', {
         part: part.trim(),
-        labels: labels.join(', ') || phrase('labelsUnspecified'),
+        labels: labels.join(', ') || sentence('failures.labelsUnspecified'),
       });
     }),
   );

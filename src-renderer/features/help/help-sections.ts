@@ -1,7 +1,7 @@
 // Derives a help topic's sections, and their order, from the English texts, so that a new line needs no change to the page's code.
 
-import { en } from '../../i18n/en/index.ts';
-import type { TextTree } from '../../i18n/texts.ts';
+import { en } from '../../../src-main/contract/screen-texts.ts';
+import type { Tree } from '../../../src-main/contract/index.ts';
 
 export type HelpSection = {
   readonly id: string;
@@ -12,7 +12,7 @@ export type HelpSection = {
 export type HelpTree = 'guide' | 'holds' | 'notHolds' | 'limits';
 
 export function helpSections(tree: HelpTree): readonly HelpSection[] {
-  const branches: TextTree = en.help[tree];
+  const branches: Tree = en.help[tree];
   return Object.entries(branches).flatMap(([id, section]) =>
     typeof section === 'string'
       ? []

@@ -7,8 +7,8 @@ import {
   costWarnings,
   renderMessage,
   roughly,
-  sentence,
   type CostRequest,
+  type Sentence,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
@@ -26,7 +26,7 @@ type CostCardProps = CostRequest & { readonly onWeights?: (weights: CostRequest[
 export function CostCard({ onWeights, ...request }: CostCardProps): ReactElement {
   const { t, format, language } = useTexts();
   const { answer: cost, failure } = useCallResult(() => api.studies.cost(request), JSON.stringify(request), true);
-  const say = (code: Parameters<typeof sentence>[0]): string => renderMessage(sentence(code), language);
+  const say = (code: Sentence['code']): string => renderMessage({ code }, language);
   return (
     <Card title={say('cost.title')}>
       <div className={onWeights ? 'study-cost with-weights' : 'study-cost'}>

@@ -7,11 +7,11 @@ import {
   englishOr,
   failureFor,
   notesPhrase,
-  phrase,
   quantity,
   terminalOr,
   translatedFailure,
 } from '../../../src-enclave/common/i18n/failure-messages.ts';
+import { sentence } from '../../../src-enclave/common/i18n/message.ts';
 import { noteOf } from '../../../src-enclave/common/i18n/note-messages.ts';
 import { expectCombination, whyRefused } from '../../../src-enclave/common/options/combinations/refusals.ts';
 import { failureSchema } from '../../../src-enclave/common/schemas/results/run-record.ts';
@@ -39,7 +39,7 @@ describe('a failure from the catalogue', () => {
     const name = '/home/me/My Files/{{name}} $&.csv';
     const failure = failureFor('data-invalid', 'aboutFile', {
       name: '/home/me/a.csv',
-      problem: phrase('fileEmpty', { name }),
+      problem: sentence('failures.fileEmpty', { name }),
     });
     expect(inGerman(failure, ['/home/me/My Files'])).toContain('{{name}} $&.csv ist leer.');
     expect(JSON.stringify(sanitiseFailure(failure))).not.toContain('home');
@@ -67,7 +67,10 @@ describe('a failure from the catalogue', () => {
   });
 
   it('shows text that exists only in English on English screens', () => {
-    const failure = failureFor('data-empty', 'both', { first: englishOr('Odd cell.', phrase('stopped')), second: '' });
+    const failure = failureFor('data-empty', 'both', {
+      first: englishOr('Odd cell.', sentence('failures.stopped')),
+      second: '',
+    });
     expect(sanitiseFailure(failure).detail).toContain('Odd cell.');
     expect(inGerman(failure)).toContain('Auf Anforderung beendet.');
   });

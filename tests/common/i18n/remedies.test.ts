@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { failures as failuresDe } from '../../../src-enclave/common/i18n/de/failures.ts';
 import { failures as failuresEn } from '../../../src-enclave/common/i18n/en/failures.ts';
 import { catalogues } from '../../../src-enclave/common/i18n/sentence.ts';
-import { de as screensDe } from '../../../src-renderer/i18n/de/index.ts';
-import { en as screensEn } from '../../../src-renderer/i18n/en/index.ts';
+import { de as screensDe } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en as screensEn } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 
 function leaves(tree: object, path = ''): readonly (readonly [key: string, text: string])[] {
   return Object.entries(tree).flatMap(([key, value]) =>

@@ -6,13 +6,12 @@ import { expect, it } from 'vitest';
 import { recordOfFailure } from '../../../src-enclave/common/base/failure.ts';
 import { failures } from '../../../src-enclave/common/i18n/en/failures.ts';
 import { sharedFailures } from '../../../src-enclave/common/i18n/en/shared-failures.ts';
-import { translatedFailure } from '../../../src-enclave/common/i18n/failure-messages.ts';
-import { sharedFailure } from '../../../src-enclave/common/i18n/shared-failure.ts';
+import { translatedFailure, failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import { warningOf } from '../../../src-enclave/federation/participants/participant-notices.ts';
 import { sanitiseFailure } from '../../../src-enclave/programs/support/sanitise-errors.ts';
 
 it('names the flag in the terminal, and the field in the app', () => {
-  const failure = sharedFailure('option-invalid', 'cutTooDeep', { limit: 5, layers: 6 });
+  const failure = failureFor('option-invalid', 'cutTooDeep', { limit: 5, layers: 6 });
   expect(failure.message).toMatch(/^--cut must be at most 5/);
   expect(translatedFailure(recordOfFailure(failure), 'en')).toMatch(/^“Layers computed by the hospitals” must be/);
   expect(translatedFailure(recordOfFailure(failure), 'de')).toMatch(/^„Von den Krankenhäusern berechnete Schichten“/);

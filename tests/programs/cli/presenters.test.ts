@@ -160,8 +160,8 @@ describe('plain lines', () => {
       const hospitals = [[90, 10], [...counts]].map((labelCounts, at) => ({ id: `${at}`, examples: 100, labelCounts }));
       const linear = { words: true, maxBytes: 1 };
       const plan = {
-        ...samplePlan,
-        federation: samplePlan.federation && { ...samplePlan.federation, together, hospitals, linear },
+        ...changedPlan(samplePlan, {}, { steps: together === 'steps' ? {} : null, linear }),
+        federation: samplePlan.federation && { ...samplePlan.federation, hospitals },
       };
       expect(describeEvent({ kind: 'started', startedAt: '', resumed: false, plan })?.includes('--mode steps')).toBe(
         isCostly,

@@ -8,8 +8,8 @@ import {
   activityRows,
   kindsOf,
 } from '../../../src-renderer/features/activity/activity-rows.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 
 const entry = (kind: ActivityEntry['kind'], object = 'one'): ActivityEntry => ({
   atMs: Date.UTC(2026, 10, 27, 9, 30),

@@ -4,8 +4,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { publicCodes, RemoteFailure } from '../../../src-main/contract/index.ts';
 import { describeFailure, failureOf } from '../../../src-renderer/app/failures.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 import { currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 
 beforeAll(() => changeLocale('en'));

@@ -9,8 +9,8 @@ import {
   listedCode,
   rowsOfArea,
 } from '../../../src-renderer/features/help/error-list.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 
 const rows = errorRows((name) => en.errors[name]);
 

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { RunNow, RunState } from '../../../src-main/contract/index.ts';
 import { currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 import { runStatus, type StatusSentence } from '../../../src-renderer/features/home/status-verdict.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 import { enclave, metrics, runNow, startMs, summary } from '../records.ts';
 
 const phases: readonly RunNow['phase'][] = [

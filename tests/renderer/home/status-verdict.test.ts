@@ -7,7 +7,7 @@ import {
   type RunStatus,
   type StatusInput,
 } from '../../../src-renderer/features/home/status-verdict.ts';
-import { home } from '../../../src-renderer/i18n/en/home.ts';
+import { home } from '../../../src-enclave/common/i18n/en/screens/home.ts';
 import type { RunNow, RunState } from '../../../src-main/contract/index.ts';
 import { enclave, metrics, runNow, startMs, summary } from '../records.ts';
 

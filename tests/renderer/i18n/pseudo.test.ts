@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 import { pseudo, pseudoTree } from '../../../src-renderer/i18n/pseudo.ts';
 
 test('a pseudo text is accented, in brackets and 40 % longer', () => {
@@ -11,10 +11,9 @@ test('a pseudo text is accented, in brackets and 40 % longer', () => {
   expect(made.length).toBeLessThanOrEqual(text.length * 1.6);
 });
 
-test('arguments, references and tags come through unchanged', () => {
-  const made = pseudo('<b>{{hospital}}</b> has $t(common.none) of {{count, number}}');
-  for (const part of ['<b>', '</b>', '{{hospital}}', '$t(common.none)', '{{count, number}}'])
-    expect(made).toContain(part);
+test('arguments and references come through unchanged', () => {
+  const made = pseudo('{{hospital}} has $t(common.none) of {{count, number}}');
+  for (const part of ['{{hospital}}', '$t(common.none)', '{{count, number}}']) expect(made).toContain(part);
 });
 
 test('empty and blank texts stay as they are', () => {

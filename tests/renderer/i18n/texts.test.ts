@@ -3,18 +3,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 import { de as sharedDe } from '../../../src-enclave/common/i18n/de/index.ts';
 import { en as sharedEn } from '../../../src-enclave/common/i18n/en/index.ts';
-import { colleaguesPage as colleaguesPageDe } from '../../../src-enclave/common/i18n/de/colleagues-page.ts';
-import { failures as failuresDe } from '../../../src-enclave/common/i18n/de/failures.ts';
-import { paper as paperDe } from '../../../src-enclave/common/i18n/de/paper.ts';
-import { report as reportDe } from '../../../src-enclave/common/i18n/de/report.ts';
-import { colleaguesPage as colleaguesPageEn } from '../../../src-enclave/common/i18n/en/colleagues-page.ts';
-import { failures as failuresEn } from '../../../src-enclave/common/i18n/en/failures.ts';
-import { paper as paperEn } from '../../../src-enclave/common/i18n/en/paper.ts';
-import { report as reportEn } from '../../../src-enclave/common/i18n/en/report.ts';
 
 type Leaf = readonly [key: string, text: string];
 
@@ -29,11 +21,8 @@ function leaves(tree: object, path = ''): readonly Leaf[] {
 const argumentsOf = (text: string): readonly string[] =>
   [...text.matchAll(/\{\{\s*(\w+)/g)].map(([, name]) => name ?? '').sort();
 
-// The shared catalogue's index does not list the sections of the reports or the failures.
-const reportsEn = { run: reportEn, page: colleaguesPageEn, paper: paperEn };
-const reportsDe = { run: reportDe, page: colleaguesPageDe, paper: paperDe };
-const english = new Map(leaves({ ...en, shared: sharedEn, reports: reportsEn, failures: failuresEn }));
-const german = leaves({ ...de, shared: sharedDe, reports: reportsDe, failures: failuresDe });
+const english = new Map(leaves({ ...en, shared: sharedEn }));
+const german = leaves({ ...de, shared: sharedDe });
 
 describe('German', () => {
   test.each(german)('%s has the same arguments as in English', (key, text) => {
@@ -43,12 +32,6 @@ describe('German', () => {
     expect(source ?? fallback, 'a key that English has not').toBeDefined();
     expect(argumentsOf(text)).toEqual(argumentsOf(source ?? fallback ?? ''));
   });
-
-  test('has every key of the components, common and reports sections', () => {
-    const keys = new Set(german.map(([key]) => key));
-    const wanted = [...english.keys()].filter((key) => /^(?:common|components|reports)\./.test(key));
-    expect(wanted.filter((key) => !keys.has(key))).toEqual([]);
-  });
 });
 
 test('every key of the report texts appears in the reports’ source code', () => {
@@ -56,7 +39,8 @@ test('every key of the report texts appears in the reports’ source code', () =
   const named = new Set(files.flatMap((file) => readFileSync(file, 'utf8').split(/\W+/)));
   // These groups are indexed by a value whose type is defined outside the reports.
   const indexed = /^(?:run\.plan\.masks|paper\.methods\.split|paper\.models)\./;
-  const keys = leaves(reportsEn).map(([key]) => key.replace(/_(?:one|other)$/, ''));
+  const { report, colleaguesPage, paper } = sharedEn;
+  const keys = leaves({ run: report, colleaguesPage, paper }).map(([key]) => key.replace(/_(?:one|other)$/, ''));
   expect(keys.filter((key) => !indexed.test(key) && !named.has(key.replace(/.*\./, '')))).toEqual([]);
 });
 
@@ -73,8 +57,8 @@ test('no English text contains a banned phrase', () => {
 // The channel's keystream is not a one-time pad. Shielding has pads of its own, which are never shared.
 test('outside shielding, only a pre-shared pad is called a one-time pad', () => {
   const unqualified = /(?<!pre-shared )one-time pad(?! \(pre-shared\))/i;
-  const shielding = /^(?:shielding|reports\.run\.page\.shielded|reports\.run\.plan\.masks)\./;
+  const shielding = /^(?:shielding|shared\.report\.page\.shielded|shared\.report\.plan\.masks)\./;
   // A failure that names a pad book is about a pre-shared pad.
-  const texts = [...english].filter(([key]) => !shielding.test(key) && !key.startsWith('failures.pad'));
+  const texts = [...english].filter(([key]) => !shielding.test(key) && !key.startsWith('shared.failures.pad'));
   expect(texts.filter(([, text]) => unqualified.test(text))).toEqual([]);
 });

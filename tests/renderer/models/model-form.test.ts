@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { isWhole, orNull, problemsOf, type ModelFields } from '../../../src-renderer/features/models/model-form.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 
 const fields = (change: Partial<ModelFields>): ModelFields => ({
   way: 'folder',

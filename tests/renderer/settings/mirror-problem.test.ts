@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { defaultMirror, mirrorSchema } from '../../../src-main/contract/index.ts';
 import { mirrorProblem } from '../../../src-renderer/features/settings/mirror-problem.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 
 const addresses = [
   defaultMirror,

@@ -22,7 +22,7 @@ import {
   provedSteps,
   refusedSteps,
 } from '../../../src-renderer/features/trust/server-chain.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 import {
   finishedStudy,
   hardwareStudy,

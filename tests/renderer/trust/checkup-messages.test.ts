@@ -5,8 +5,8 @@ import { checkCauses, checkLineSchema, type CheckLine } from '../../../src-main/
 import { currentTexts, changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
 import { checkMessages, shapeOf, sortLines, summaryOf } from '../../../src-renderer/features/trust/checkup-messages.ts';
 import { createFormat } from '../../../src-enclave/common/i18n/number-format.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 
 const ids = checkLineSchema.shape.id.options;
 const verdictSchema = checkLineSchema.shape.verdict;

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Isolation } from '../../../src-main/contract/index.ts';
 import { isolationFacts } from '../../../src-renderer/features/trust/isolation-facts.ts';
-import { de } from '../../../src-renderer/i18n/de/index.ts';
-import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de } from '../../../src-enclave/common/i18n/de/screens/index.ts';
+import { en } from '../../../src-enclave/common/i18n/en/screens/index.ts';
 
 const today: Isolation = {
   kind: 'child-process',

@@ -5,6 +5,7 @@ import type { AppState, Scenario } from './app-double.ts';
 import { answered, datasetEntry, importView, withData } from './data-samples.ts';
 import { surgeryDictionary, surgeryForm as form } from '../filled-forms.ts';
 import { finishedStudy, invitedStudy, studyRound } from './study-views.ts';
+import { changedTerms } from '../federation/changed-terms.ts';
 
 const labels = form.fields.map(({ name }) => name);
 const task = { task: 'fields' as const, labels, form };
@@ -29,12 +30,7 @@ function withForms(study?: StudyView): AppState {
   if (study === undefined) return state;
   const linear = { words: true, isFinal: true as const, maxBytes: 4_000_000 };
   const steps = { leastRows: 4, passes: 1, fitted: [], rates: {}, linear };
-  const terms = {
-    ...study.terms,
-    rounds: 1,
-    steps,
-    recipe: { ...study.terms.recipe, ...task, adapter: 'head' as const },
-  };
+  const terms = changedTerms(study.terms, { rounds: 1, steps, recipe: { ...task, adapter: 'head' } });
   const progress = {
     ...study.progress,
     ...(study.progress.test && { test, confusion: null, rounds: [studyRound(1)] }),

@@ -8,7 +8,7 @@ import type {
   OfficeView,
   StudyView,
 } from '../../../src-main/contract/index.ts';
-import { refusalReason } from '../../../src-enclave/common/i18n/server-messages.ts';
+import { renderMessage, sentence } from '../../../src-enclave/common/i18n/sentence.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { sampleTerms } from '../federation/sample-terms.ts';
 import { datasetEntry, importView, withData } from './data-samples.ts';
@@ -57,7 +57,15 @@ const view: NonNullable<OfficeRecord['view']> = {
     },
   ],
   record: { hospitals: ['ash', 'birch'], entries: [{ stage: 'rounds', round: 1, sums: 1, byHospital: [1, 1] }] },
-  refusals: [{ at: at(40), hospital: 'birch', round: 1, code: 'late', reason: refusalReason('late', 1) }],
+  refusals: [
+    {
+      at: at(40),
+      hospital: 'birch',
+      round: 1,
+      code: 'late',
+      reason: renderMessage(sentence('refusals.late', { round: '1' })),
+    },
+  ],
 };
 
 export function officeRecord(change: Partial<OfficeRecord> = {}): OfficeRecord {

@@ -1,6 +1,10 @@
 // Assembles the German message catalogue. Its type makes the compiler report any key of the English catalogue that is missing.
 
 import type { Catalogue } from '../en/index.ts';
+import { colleaguesPage } from './colleagues-page.ts';
+import { failures } from './failures.ts';
+import { paper } from './paper.ts';
+import { report } from './report.ts';
 import { account } from './account.ts';
 import { aggregation } from './aggregation.ts';
 import { endings } from './endings.ts';
@@ -57,6 +61,7 @@ export const de: Texts<Catalogue> = {
   aggregation,
   calibration,
   cases,
+  colleaguesPage,
   combinations,
   comparison,
   consentReading,
@@ -72,6 +77,7 @@ export const de: Texts<Catalogue> = {
   schedule,
   encodings,
   endings,
+  failures,
   finding,
   forms,
   hours,
@@ -91,11 +97,13 @@ export const de: Texts<Catalogue> = {
   notes: { ...notes, ...warningNotes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,
+  paper,
   predicted,
   prompts,
   recovery,
   refusals,
   remarks,
+  report,
   software,
   sourceKinds,
   table,

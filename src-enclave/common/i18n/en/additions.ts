@@ -76,7 +76,7 @@ export const additions = {
     withoutText: 'Rows left out because they have no text: {{rows}}.',
     outsideLimits: 'Rows left out because they exceed the import’s years or length: {{rows}}.',
   },
-};
+} as const;
 
 export const revisionNotes = {
   'letters-retracted': 'Letters left out because another export retracted, deleted or replaced them: {{rows}}.',
@@ -85,4 +85,4 @@ export const revisionNotes = {
     'Letters that keep their stored text and value, because this export has an older version: {{rows}}.',
   'letters-outdated':
     'Letters left out because another export had a newer version: {{rows}}. Add that export after this import.',
-};
+} as const;

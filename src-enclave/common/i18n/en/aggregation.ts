@@ -30,4 +30,4 @@ export const aggregation = {
     'in-turn': 'hospitals train LoRA’s two factors in turn (RoLoRA)',
   },
   adjusted: 'losses are adjusted for how common each label is at each hospital and overall',
-};
+} as const;

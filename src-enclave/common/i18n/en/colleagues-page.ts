@@ -1,5 +1,4 @@
-// The English text of the page for colleagues, which is brief and written for people who know medicine but not this program. Only the
-// reports import it, so index.ts does not list it.
+// The English text of the page for colleagues, which is brief and written for people who know medicine but not this program.
 
 import { unattested } from './unattested.ts';
 

@@ -67,4 +67,4 @@ export const combinations = {
   flowerNeedsSums: 'On Flower, synchronous training is implemented only with secure aggregation.',
   flowerTensors: 'The Flower app saves the trained tensors unconverted, and PEFT could not load them.',
   validationOnly: 'A validation study does not train a model.',
-};
+} as const;

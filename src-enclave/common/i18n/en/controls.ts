@@ -43,4 +43,4 @@ export const controls = {
   virtualTokens: '“Virtual tokens”',
   virtualTokens_terminal: '--virtual-tokens',
   withoutWithdrawn: '“Resume without these patients”',
-};
+} as const;

@@ -50,4 +50,4 @@ export const formTableNotes = {
   'redcap-unlisted': 'A value of {{names}} that is not one of the field’s options is left empty in the REDCap file.',
   'misread-form-events': 'A value of one REDCap event may have been copied to the letters of other events.',
   'misread-form-signs': 'In a column of “+” and “-”, every “-” was read as “not stated”.',
-};
+} as const;

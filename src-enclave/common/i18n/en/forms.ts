@@ -115,4 +115,4 @@ export const formNotes = {
     'The form has a date field, so dates are not redacted. The linear extractor stores no date, but a generative model may memorise dates.',
   'forms-unfilled_one': '{{count}} row is left out, because nobody has filled in its form.',
   'forms-unfilled_other': '{{count}} rows are left out, because nobody has filled in their forms.',
-};
+} as const;

@@ -114,4 +114,4 @@ export const importProblems = {
     'second-signature': 'Identifiers are kept, so a second data steward must sign.',
     'second-signature-same': 'The second signature must be from a different person.',
   },
-};
+} as const;

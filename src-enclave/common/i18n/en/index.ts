@@ -1,5 +1,10 @@
-// The English message catalogue for text that the terminal, the app and the report share. ../sentence.ts describes the syntax.
+// The English message catalogue for the terminal, the app and the reports. ../render.ts describes the syntax. The texts that only
+// screens show are in ./screens, which no other process loads.
 
+import { colleaguesPage } from './colleagues-page.ts';
+import { failures } from './failures.ts';
+import { paper } from './paper.ts';
+import { report } from './report.ts';
 import { account } from './account.ts';
 import { aggregation } from './aggregation.ts';
 import { endings } from './endings.ts';
@@ -50,6 +55,7 @@ export const en = {
   aggregation,
   calibration,
   cases,
+  colleaguesPage,
   combinations,
   comparison,
   consentReading,
@@ -65,6 +71,7 @@ export const en = {
   schedule,
   encodings,
   endings,
+  failures,
   finding,
   forms,
   hours,
@@ -84,11 +91,13 @@ export const en = {
   notes: { ...notes, ...warningNotes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,
+  paper,
   predicted,
   prompts,
   recovery,
   refusals,
   remarks,
+  report,
   software,
   sourceKinds,
   table,

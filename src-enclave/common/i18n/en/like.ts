@@ -26,4 +26,4 @@ export const like = {
     redaction: 'the identifiers that were kept (each hospital chooses)',
     other: 'other training settings, such as the seed or the warm-up',
   },
-};
+} as const;

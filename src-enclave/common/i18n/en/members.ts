@@ -12,4 +12,4 @@ export const members = {
   waiting: 'The hospitals’ key exchange is waiting for {{hospitals, list}}',
   compare:
     'Compare all 60 digits with each of the other hospitals, by phone or in person, and not through the study office or the server’s operator',
-};
+} as const;

@@ -7,7 +7,7 @@ const unasked = {
   'studies-unread': 'This hospital’s studies could not be read, so no server was contacted.',
   'server-address': 'A study’s server address is invalid, so that server was not contacted.',
   broken: 'This check could not be run ({{code}}).',
-};
+} as const;
 
 const clockFix =
   'Please synchronise this computer’s clock with the hospital’s time server (NTP), and check its time zone. If this clock is correct, please tell the study office that the clock of {{host}} is wrong.';
@@ -237,4 +237,4 @@ export const networkChecks = {
         'Confinement needs Linux 5.19 or newer with seccomp filters and Landlock, or the Windows app with its firewall rule. Please provide one of these, or stop requiring confinement (docs/guides/deploying.md).',
     },
   },
-};
+} as const;

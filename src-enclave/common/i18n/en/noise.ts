@@ -20,4 +20,4 @@ export const noise = {
   withFlag: '{{advice}} The option is {{flag}}.',
   tooFew:
     '{{people}} patients are too few for ε {{epsilon, epsilon}}: expect the model to learn little or nothing. Training needs about {{fewest}} patients, or a larger ε.',
-};
+} as const;

@@ -305,4 +305,4 @@ export const notes = {
     'Cloister does not support or cannot read these parts of the model’s sentence-transformers configuration: {{parts}}. It ignores them, so the model may be less accurate than published.',
   'classifier-left-out':
     'The base model has a classification head for other labels ({{answers}}). It is replaced with a new head.',
-};
+} as const;

@@ -40,7 +40,7 @@ export const options = {
   words: 'No word statistics are sent',
   closed: 'No hospitals can be added later',
   attestedHospitals: 'Hospitals must pass attestation',
-};
+} as const;
 
 export const adapters = {
   lora: '{{name}} rank {{rank}}',
@@ -49,7 +49,7 @@ export const adapters = {
   prompt_one: 'Prompt tuning with {{count}} virtual token',
   prompt_other: 'Prompt tuning with {{count}} virtual tokens',
   head: 'Classification head',
-};
+} as const;
 
 export const values = {
   named: '{{name}} {{value}}',
@@ -59,4 +59,4 @@ export const values = {
   setting: '{{value, setting}}',
   share: '{{value, share}}',
   yes: 'yes',
-};
+} as const;

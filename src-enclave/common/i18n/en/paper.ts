@@ -1,6 +1,5 @@
-// The English text of a report for a journal. Only the reports import it, so index.ts does not list it. The checklist items are
-// paraphrased; the checklists themselves have the authoritative wording. A citation must name the first author and the year as in
-// reports/journal/references.ts.
+// The English text of a report for a journal. The checklist items are paraphrased; the checklists themselves have the authoritative
+// wording. A citation must name the first author and the year as in reports/journal/references.ts.
 
 import { methods } from './paper-methods.ts';
 import { unattested } from './unattested.ts';

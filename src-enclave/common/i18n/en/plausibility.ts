@@ -48,4 +48,4 @@ export const plausibilityNotes = {
     'The numbers and dates of the forms were not checked for identifiers. A record number or an age above 89 may be stored although it was redacted from the text.',
   'misread-embedded':
     'A letter that was embedded in an XML document as base64 may have been stored undecoded, so identifiers in it were not detected.',
-};
+} as const;

@@ -1,4 +1,4 @@
-// The English text of the run report. Only the reports import it, so index.ts does not list it.
+// The English text of the run report.
 
 export const report = {
   quoted: '“{{text}}”',

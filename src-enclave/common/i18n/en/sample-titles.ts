@@ -5,4 +5,4 @@ export const sampleTitles = {
   notes: 'Thrombosis in clinical notes',
   pairs: 'Medical question pairs',
   answers: 'Medical answers',
-};
+} as const;

@@ -178,4 +178,4 @@ export const terms = {
     'relies on encryption, isolation and secure aggregation (the server sees only the total of the validating hospitals’ counts)',
   flowerNone: 'no protection against the server’s operator: there is no secure aggregation',
   flowerNoise: 'only differential privacy protects against the server’s operator: there is no secure aggregation',
-};
+} as const;

@@ -25,4 +25,4 @@ export const unattested = {
       'it adds up word counts, so the operator can look up a rare word, such as a name, and learn that patient’s label',
   },
   restsOn: 'relies on encryption, isolation and secure aggregation, which your computer enforces without attestation',
-};
+} as const;

@@ -14,4 +14,4 @@ export const warningNotes = {
     'The pad book has {{left, bytes}} left, but this study may need {{needed, bytes}}. Ask the study office for another one in time.',
   'pad-book-declines':
     'The pad book has {{left, bytes}} left, but this study may need {{needed, bytes}}. This hospital therefore declines the linear stage, and the whole study may be much less accurate. Tell the study office.',
-};
+} as const;

@@ -1,7 +1,7 @@
 // Looks up a user's choices in the table of combinations. It needs neither data nor a model.
 
-import { failureFor, phrase, terminalOr } from '../../i18n/failure-messages.ts';
-import { renderMessage, sentence, type catalogues } from '../../i18n/sentence.ts';
+import { failureFor, terminalOr } from '../../i18n/failure-messages.ts';
+import { sentence, renderMessage, type catalogues } from '../../i18n/sentence.ts';
 import { definitionOf, type Choices, type Setting } from './settings.ts';
 import { rules, type Reason } from './table.ts';
 
@@ -37,6 +37,9 @@ export function expectCombination(choices: Choices): void {
   const [one, other] = refusal.settings.map((setting) => definitionOf(setting).chosenBy(choices));
   const within = refusal.settings[2];
   const conflict = `${one} cannot be combined with ${other}${within ? ` in ${definitionOf(within).title}` : ''}`;
-  const first = terminalOr(`${conflict.replace(/^./, (letter) => letter.toUpperCase())}.`, phrase('cannotCombine'));
+  const first = terminalOr(
+    `${conflict.replace(/^./, (letter) => letter.toUpperCase())}.`,
+    sentence('failures.cannotCombine'),
+  );
   throw failureFor('option-invalid', 'both', { first, second: sentence(`combinations.${refusal.reason}`) });
 }

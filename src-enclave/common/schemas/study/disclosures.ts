@@ -6,7 +6,8 @@
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
 import { minTermPeople, type LinearTerms } from '../../wire/linear-sums.ts';
-import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
+import { clauses, sentence, sentences, type Sentence } from '../../i18n/sentence.ts';
+import type { Wording } from '../../base/failure.ts';
 import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } from './count-terms.ts';
 import { decodeTerms, maxHeadRows, type DecodedTerms, type StudyRecipe, type StudyTerms } from './study.ts';
@@ -60,7 +61,7 @@ export type Disclosure = Omit<LoggedDisclosure, 'round' | 'topic' | 'responses'>
   /** What is sent, and when. */
   readonly content: Sentence;
   /** What a reader can learn from it about patients, if the content does not make that obvious. */
-  readonly reveals?: Argument;
+  readonly reveals?: Wording;
   /**
    * The check that a registered dataset must pass first. `permission`: the use is permitted, and the dataset has no privacy budget.
    * `charge`: the use is permitted, and the training that the disclosure belongs to is charged to the budget.

@@ -2,7 +2,8 @@
 
 import { minRowsInSum } from '../../wire/masked-steps.ts';
 import type { ResultLanguage } from '../../i18n/result-numbers.ts';
-import { clauses, renderMessage, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
+import { clauses, renderMessage, sentence, sentences, type Sentence } from '../../i18n/sentence.ts';
+import type { Wording } from '../../base/failure.ts';
 import { disclosuresOf, type Discloser, type DisclosureKind } from './disclosures.ts';
 import { assumedRows, maxDuplicates } from './response-limits.ts';
 import { decodeTerms, type StudyTerms, type TermsIn } from './study.ts';
@@ -32,14 +33,14 @@ export function describeLimits(terms: StudyTerms, discloser: Discloser): Sentenc
   );
 }
 
-const isSentence = (said: Argument): said is Sentence => typeof said === 'object' && said !== null && 'code' in said;
-const partsOf = (said: Argument): readonly Sentence[] =>
+const isSentence = (said: Wording): said is Sentence => typeof said === 'object' && said !== null && 'code' in said;
+const partsOf = (said: Wording): readonly Sentence[] =>
   isSentence(said) ? [said.args?.['parts']].flat().filter(isSentence) : [];
 
 /** Words the result of `describeLimits` as one paragraph for each sentence, with the maxima as the items of a list. */
-export function limitParagraphs(limits: Argument, language: ResultLanguage): { text: string; items: string[] }[] {
+export function limitParagraphs(limits: Wording, language: ResultLanguage): { text: string; items: string[] }[] {
   return partsOf(limits).map(({ code, args: { maxima, ...args } = {} }) => {
-    const text = renderMessage(sentence(code, args), language).trimEnd();
+    const text = renderMessage({ code, args }, language).trimEnd();
     const items = partsOf(maxima).map((item) => renderMessage(item, language));
     return { text: `${text.charAt(0).toUpperCase()}${text.slice(1)}${items.length > 0 ? '' : '.'}`, items };
   });

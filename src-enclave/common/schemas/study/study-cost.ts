@@ -80,7 +80,9 @@ export function costWarnings({ memoryBytes, availableBytes, limit, cutAt, choice
   const fitting = choices.find((choice) => choice.memoryBytes <= availableBytes);
   const ofMemory =
     memoryBytes > availableBytes
-      ? sentence(fitting ? 'cost.fitsQuantised' : 'cost.tooLarge', fitting)
+      ? fitting
+        ? sentence('cost.fitsQuantised', fitting)
+        : sentence('cost.tooLarge')
       : limit.fittingTokens < limit.tokens && sentence('cost.limitTooHigh', limit);
   return [ofMemory, cutAt !== null && sentence('cost.truncated', { cutAt })].filter((said) => said !== false);
 }

@@ -16,7 +16,8 @@ import { adapterSentence, optionClauses, trainsEmbeddings } from '../../options/
 import { hasPair } from '../tasks/index.ts';
 import { aggregationClauses } from '../../wire/aggregation-clauses.ts';
 import type { Catalogue } from '../../i18n/en/index.ts';
-import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
+import { clauses, sentence, sentences, type Sentence } from '../../i18n/sentence.ts';
+import type { Wording } from '../../base/failure.ts';
 import { declinedSentence } from './declined-defaults.ts';
 import { describeDisclosures } from './disclosures.ts';
 import { deadlineSentence, leavingSentence } from './dropout-sentences.ts';
@@ -43,10 +44,10 @@ import { scheduleOfSplit } from '../recipe.ts';
 import { averagedModels } from '../../../migrations/recipe.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
-export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
+export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Wording };
 
 /** Candidate rows. A row whose content is false or undefined is left out. */
-type Rows = readonly (readonly [TermRow['topic'], Argument])[];
+type Rows = readonly (readonly [TermRow['topic'], Wording])[];
 
 type Reader = Partial<Pick<InvitationBody, 'hospital' | 'validates'>>;
 

@@ -1,7 +1,6 @@
 // The table of tasks, and the predicates through which the rest of the program asks about a task. Every list of tasks is derived from it,
 // and a lint rule forbids comparing a task with its name anywhere else.
 
-import { sharedFailure } from '../../i18n/shared-failure.ts';
 import { chat } from './chat.ts';
 import { fields } from './fields/index.ts';
 import { generation } from './generation.ts';
@@ -77,18 +76,6 @@ export const hasFields = (task: Task): boolean => specs[task].target.kind === 'f
 
 export const supports = (task: Task, feature: Feature): boolean =>
   !specs[task].lacks.includes(feature) && (feature !== 'system-prompt' || isGenerative(task));
-
-/** The error messages for unsupported features that a user can request. Other unsupported features are skipped automatically. */
-const refusals = {
-  'system-prompt': 'taskWithoutSystemPrompt',
-  mistakes: 'taskWithoutMistakes',
-  'fine-tuning': 'taskWithoutFineTuning',
-} as const satisfies Partial<Record<Feature, string>>;
-
-/** Checks that a task supports a feature. @throws Failure option-invalid. */
-export function expectSupport(task: Task, feature: keyof typeof refusals): void {
-  if (!supports(task, feature)) throw sharedFailure('option-invalid', refusals[feature], { task });
-}
 
 export const hasTwoClasses = ({
   task,

@@ -3,7 +3,7 @@
 // (universaldependencies.org/format.html), and corpora put entity tags in the tenth, as in `NER=B-PER`, or in further columns.
 
 import type { Phrase } from '../../../common/base/failure.ts';
-import { phrase } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { isTag } from './token-tags.ts';
 
 export type ConllLayout = {
@@ -73,8 +73,10 @@ export function conllLayout(lines: readonly string[]): ConllLayout | Phrase {
     const isPlain = column === width - 1 ? rows.some(isOutside) : isMost(rows, isOutside, 0.5);
     return isMost(found, isTag, 0.5) && (isEvident || isPlain);
   });
-  if (tags.length === 0) return phrase('conllNoTags', { format: isUniversal ? 'CoNLL-U' : phrase('conllFile') });
-  if (sentences.length >= 20 && isMost(sentences, ({ length }) => length === 1, 0.9)) return phrase('conllEmptyLines');
+  if (tags.length === 0)
+    return sentence('failures.conllNoTags', { format: isUniversal ? 'CoNLL-U' : sentence('failures.conllFile') });
+  if (sentences.length >= 20 && isMost(sentences, ({ length }) => length === 1, 0.9))
+    return sentence('failures.conllEmptyLines');
   const isConstant = (column: number): boolean =>
     width > 2 && isMost(pairs, ([before, row]) => before[column] === row[column], 0.9);
   const matches = (column: number, pattern: RegExp, share: number): boolean =>
@@ -86,7 +88,7 @@ export function conllLayout(lines: readonly string[]): ConllLayout | Phrase {
       !matches(column, partOfSpeech, 0.7) &&
       !isConstant(column),
   );
-  if (word === undefined) return phrase('conllNoWords');
+  if (word === undefined) return sentence('failures.conllNoWords');
   const number = columns
     .slice(0, word)
     .find(

@@ -3,7 +3,7 @@
 // with offsets in UTF-16 units. "|" separates stacked annotations, and "[N]" identifies an annotation that covers several tokens.
 
 import type { Phrase } from '../../../common/base/failure.ts';
-import { phrase } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { lineFailure } from '../source-failure.ts';
 import { isLinguistic, type AnnotatedDocument, type Mark, type Passage } from './annotated-document.ts';
 
@@ -73,11 +73,12 @@ class TsvParser {
   }
 
   endSentence(): void {
-    if ((this.passages.at(-1)?.text.slice(this.#covered) ?? '').trim() !== '') this.#refuse(phrase('webannoTokens'));
+    if ((this.passages.at(-1)?.text.slice(this.#covered) ?? '').trim() !== '')
+      this.#refuse(sentence('failures.webannoTokens'));
   }
 
   #refuse(wrong: Phrase): never {
-    throw lineFailure(this.#name, this.#line, phrase('webanno', { problem: wrong }));
+    throw lineFailure(this.#name, this.#line, sentence('failures.webanno', { problem: wrong }));
   }
 
   #addText(text: string): void {
@@ -94,16 +95,16 @@ class TsvParser {
     const [, part, from, to, token, rest = ''] =
       /^\d+-\d+(\.\d+)?\t(\d+)-(\d+)\t([^\t]*)(?:\t(.*))?$/s.exec(line) ?? [];
     const text = this.passages.at(-1)?.text;
-    if (token === undefined || text === undefined) this.#refuse(phrase('webannoLine'));
+    if (token === undefined || text === undefined) this.#refuse(sentence('failures.webannoLine'));
     if (!this.#hasTokens) this.#shift = text.length - text.trimStart().length - Number(from);
     this.#hasTokens = true;
     const [start, end] = [Number(from) + this.#shift, Number(to) + this.#shift];
     const isInPlace = start >= 0 && end <= text.length && [token, unescaped(token)].includes(text.slice(start, end));
-    if (!isInPlace || text.slice(this.#covered, start).trim() !== '') this.#refuse(phrase('webannoOffsets'));
+    if (!isInPlace || text.slice(this.#covered, start).trim() !== '') this.#refuse(sentence('failures.webannoOffsets'));
     if (part === undefined) this.#covered = end;
     const cells = rest.replace(/\t$/, '').split('\t');
     const width = this.#layers.reduce((sum, { columns }) => sum + columns.length, 0);
-    if (width === 0 ? !/^_?\t?$/.test(rest) : cells.length !== width) this.#refuse(phrase('webannoColumns'));
+    if (width === 0 ? !/^_?\t?$/.test(rest) : cells.length !== width) this.#refuse(sentence('failures.webannoColumns'));
     for (const layer of this.#layers)
       this.#addMarks(layer, cells.splice(0, layer.columns.length), Number(from), Number(to));
   }
@@ -122,11 +123,12 @@ class TsvParser {
       }
       const values = valuesOf(cell);
       if (values === null || (feature === '' && values.some(({ value }) => value !== null)))
-        this.#refuse(phrase('webannoMalformed'));
+        this.#refuse(sentence('failures.webannoMalformed'));
       return values.length === 0 ? [] : [{ feature, values }];
     });
     const stacked = stacks[0]?.values ?? [{ value: null, id: /\[(\d+)\]$/.exec(cells[0] ?? '')?.[1] }];
-    if (stacks.some(({ values }) => values.length !== stacked.length)) this.#refuse(phrase('webannoFeatures'));
+    if (stacks.some(({ values }) => values.length !== stacked.length))
+      this.#refuse(sentence('failures.webannoFeatures'));
     for (const [at, { id }] of stacked.entries()) {
       const features = new Map<string, string>();
       for (const { feature, values } of stacks) {
@@ -145,7 +147,8 @@ class TsvParser {
     const earlier = id === undefined ? undefined : this.#identified.get(key);
     const [start, end] = [from + this.#shift, to + this.#shift];
     if (earlier?.passage === passage) {
-      if (passage.text.slice(earlier.mark.end, start).trim() !== '') this.#refuse(phrase('webannoInterrupted'));
+      if (passage.text.slice(earlier.mark.end, start).trim() !== '')
+        this.#refuse(sentence('failures.webannoInterrupted'));
       earlier.mark.end = Math.max(earlier.mark.end, end);
     } else if (
       earlier !== undefined &&

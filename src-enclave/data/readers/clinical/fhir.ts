@@ -2,13 +2,13 @@
 // patient from the same export. The first of two passes indexes patients, conditions and binaries by ID.
 
 import type { Failure } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { BinaryStore } from './binary-store.ts';
 import { DocumentReader } from '../documents/document-reader.ts';
 import { shownOfMarkup } from '../documents/marked-up-text.ts';
 import type { ExtractedText } from '../documents/page.ts';
-import { plainness, textOfAttachment } from './fhir-attachments.ts';
-import type { AttachmentPlaces } from './fhir-attachments.ts';
+import { plainness, textOfAttachment, type AttachmentPlaces } from './fhir-attachments.ts';
 import { ExportServers, idInReference, personOf, typeOf } from './fhir-references.ts';
 import {
   conceptOf,
@@ -298,6 +298,8 @@ function withoutWords(counts: ReadonlyMap<string, number>): Failure {
   const most = [...counts].sort(([, left], [, right]) => right - left).slice(0, 4);
   if (most.length === 0) return failureFor('data-empty', 'fhirEmpty');
   const held = most.map(([type, count]) => `${formatCount(count)} ${type}`).join(', ');
-  const missing = counts.has('DocumentReference') ? phrase('fhirNoText') : phrase('fhirNoDocument');
+  const missing = counts.has('DocumentReference')
+    ? sentence('failures.fhirNoText')
+    : sentence('failures.fhirNoDocument');
   return failureFor('data-empty', 'fhirWithoutText', { missing, held });
 }

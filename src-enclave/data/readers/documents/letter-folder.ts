@@ -5,7 +5,7 @@
 import { basename, extname, join } from 'node:path';
 
 import type { Failure } from '../../../common/base/failure.ts';
-import { phrase } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { noteOf } from '../../../common/i18n/note-messages.ts';
 import { spansOfStandoff, standoffOf } from '../annotations/brat.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
@@ -16,8 +16,7 @@ import { maxStampCharacters } from './pdf-scans.ts';
 import type { FileTable } from './file-table.ts';
 import type { ReadContext, Records } from '../read-context.ts';
 import { formatBytes, formatCount, invalid } from '../source-failure.ts';
-import { checkUnchanged, openSourceFile, readRange } from '../source-file.ts';
-import type { SourceFile } from '../source-file.ts';
+import { checkUnchanged, openSourceFile, readRange, type SourceFile } from '../source-file.ts';
 import type { ReadOptions, SourceNote } from '../source-types.ts';
 import { damagedDocument } from '../xml.ts';
 
@@ -40,7 +39,7 @@ export async function withoutOtherXml(root: string, files: readonly string[]): P
 }
 
 export const onlyOtherXml = (folder: string, count: number): Failure =>
-  invalid('otherXml', { name: folder, files: phrase('xmlFiles', { count }) });
+  invalid('otherXml', { name: folder, files: sentence('failures.xmlFiles', { count }) });
 
 /**
  * Returns a note on the files that are not supported documents. Only well-known extensions are named, because the text after a dot could be

@@ -3,7 +3,8 @@
 
 import { CsvError, parse } from 'csv-parse';
 
-import { phrase, quantity } from '../../../common/i18n/failure-messages.ts';
+import { quantity } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { maximumLineBytes } from '../limits.ts';
 import { formatBytes, lineFailure } from '../source-failure.ts';
 import type { TableRecord } from './header.ts';
@@ -18,7 +19,7 @@ export type CsvForm = {
 
 const pieceLength = 65_536;
 
-const recordTooLong = phrase('rowTooLong', { limit: quantity(formatBytes(maximumLineBytes)) });
+const recordTooLong = sentence('failures.rowTooLong', { limit: quantity(formatBytes(maximumLineBytes)) });
 
 /**
  * Yields the records of `chunks` in batches, skipping empty lines. `name` is the file name for messages.
@@ -83,10 +84,10 @@ export async function* parseRecords(
 function describe({ code }: CsvError, name: string, line: number): Error {
   switch (code) {
     case 'CSV_QUOTE_NOT_CLOSED':
-      return lineFailure(name, line, phrase('openQuote'));
+      return lineFailure(name, line, sentence('failures.openQuote'));
     case 'CSV_MAX_RECORD_SIZE':
       return lineFailure(name, line, recordTooLong);
     default:
-      return lineFailure(name, line, phrase('notCsv', { code }));
+      return lineFailure(name, line, sentence('failures.notCsv', { code }));
   }
 }

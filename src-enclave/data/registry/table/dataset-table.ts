@@ -3,7 +3,8 @@
 
 import { z } from 'zod';
 import type { Failure } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import {
   predictedValueSchema,
   type RowStatus,
@@ -79,7 +80,10 @@ function tableCard(data: HospitalData, dataset: string, version: number | null, 
   const isOfImport = (card: DatasetCard): boolean => importedVersionOf(card) === importedVersionOf(asked);
   const found = tableVersions(data, dataset).find(isOfImport);
   if (found === undefined)
-    throw failureFor('not-permitted', 'notUsable', { dataset: `${dataset}@${version}`, why: phrase('datasetRemoved') });
+    throw failureFor('not-permitted', 'notUsable', {
+      dataset: `${dataset}@${version}`,
+      why: sentence('failures.datasetRemoved'),
+    });
   requireLocalUse(lastOfImport(data, found), data, atMs);
   // Before a later file was added, the table had fewer rows or other texts.
   const isBeforeAddition = asked.addition?.version !== found.addition?.version;

@@ -3,7 +3,7 @@
 // separately. Targets, patterns and layers are matched as in PEFT.
 // LoRA is the default adapter of both of the paper's methods (docs/explanations/paper.md). P-tuning v2 is in prefix.ts, and SPF in sparse.ts.
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
 import { applyDropout, type LinearSite } from '../families/forward.ts';
@@ -53,7 +53,7 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
     const missing = targets.filter((target) => !sites.some((site) => endsWithModule(site.path, target)));
     if (missing.length > 0) {
       const names = [...new Set(sites.map((site) => site.path.split('.').at(-1)))].join(', ');
-      throw sharedFailure('adapter-invalid', 'targetsUnknown', {
+      throw failureFor('adapter-invalid', 'targetsUnknown', {
         missing: missing.slice(0, 5).join(', ').slice(0, 200),
         available: names,
       });
@@ -65,7 +65,7 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
       targets === 'all-linear' ? !site.isEmbedding : targets.some((target) => endsWithModule(site.path, target));
     return isTarget && (layersToTransform === null || (layer !== null && layersToTransform.includes(layer)));
   });
-  if (selected.length === 0) throw sharedFailure('adapter-invalid', 'targetsMatchNothing');
+  if (selected.length === 0) throw failureFor('adapter-invalid', 'targetsMatchNothing');
   return selected.map((site) => {
     const rank = fromPattern(config.rankPattern, site.path, config.rank);
     const alpha = fromPattern(config.alphaPattern, site.path, config.alpha);

@@ -2,7 +2,8 @@
 // is written. Unsupported features are rejected by name rather than ignored.
 
 import { z } from 'zod';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import type { AdapterConfig } from '../model-definition.ts';
 import { moduleMatcher } from './module-pattern.ts';
 
@@ -94,7 +95,7 @@ export function parsePeftConfig(json: unknown, modules: readonly string[] = []):
   if (odd)
     throw failureFor('adapter-invalid', 'adapterOptionUnsupported', {
       option: odd[0],
-      remedy: phrase(odd[0] === 'init_lora_weights' ? 'convertWithPeft' : 'saveWithoutOption'),
+      remedy: sentence(odd[0] === 'init_lora_weights' ? 'failures.convertWithPeft' : 'failures.saveWithoutOption'),
     });
   const taskType = fields.task_type ?? null;
   if (fields.peft_type === 'PREFIX_TUNING') {

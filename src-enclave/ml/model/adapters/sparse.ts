@@ -4,7 +4,7 @@
 // The paper's method 2 trains SPF together with LoRA (docs/explanations/paper.md). That method begins in
 // ml/training/activations/front-model.ts.
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { operators, scatterColumns } from '../../tensor/operators.ts';
 import type { LinearSite } from '../families/forward.ts';
 import type { Adapter, AdapterParameter } from './adapter.ts';
@@ -95,7 +95,7 @@ export function selectSparseRows(
     const rows = highest(sumOf(widening.map((site) => norms(site, 1))), ratio);
     for (const site of widening) selected.set(site.path, rows);
   }
-  if (selected.size === 0) throw sharedFailure('adapter-invalid', 'spfUnsupported');
+  if (selected.size === 0) throw failureFor('adapter-invalid', 'spfUnsupported');
   return selected;
 }
 

@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import {
@@ -77,7 +77,7 @@ export function schemaFor({ counting, isSalted, profile, usualAssertions, readsS
  */
 export function expectNoUnknownTensors(head: WordHead, names: readonly string[]): void {
   const known = wordTensors(head);
-  if (names.some((name) => !known.has(name))) throw sharedFailure('adapter-invalid', 'wordFeaturesNewer');
+  if (names.some((name) => !known.has(name))) throw failureFor('adapter-invalid', 'wordFeaturesNewer');
 }
 
 /** Returns null if a tensor is missing or does not fit the number of classes. */
@@ -132,7 +132,7 @@ export function readWordHead(folder: string, classes: number): WordHead {
   const tensors: NamedTensors = existsSync(path) ? floatTensors(readSafetensorsFile(path)) : new Map();
   const head = wordHeadOf(tensors, classes);
   if (head === null)
-    throw sharedFailure('adapter-invalid', 'wordFeaturesDamaged', { file: wordFileName, folder: basename(folder) });
+    throw failureFor('adapter-invalid', 'wordFeaturesDamaged', { file: wordFileName, folder: basename(folder) });
   expectNoUnknownTensors(head, [...tensors.keys()]);
   return head;
 }

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 
 import type { Failure } from '../../../common/base/failure.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelConfig } from '../config.ts';
 
 /** A model family, identified by the `model_type` in config.json. */
@@ -80,9 +80,9 @@ export function geluOf(name: string, fileName: string): 'gelu' | 'gelu_tanh' {
 }
 
 export function invalid(fileName: string, reason: string): Failure {
-  return sharedFailure('model-corrupt', 'configInvalid', { name: fileName, reason });
+  return failureFor('model-corrupt', 'configInvalid', { name: fileName, reason });
 }
 
 export function unsupported(fileName: string, reason: string): Failure {
-  return sharedFailure('model-unsupported', 'configUnsupported', { name: fileName, reason });
+  return failureFor('model-unsupported', 'configUnsupported', { name: fileName, reason });
 }

@@ -13,7 +13,7 @@ import { asFailure, throwIfCancelled, type Failure } from '../../../common/base/
 import { isPoolingFile } from '../../../common/base/pooling-files.ts';
 import { rename } from '../../../common/base/rename.ts';
 import { weightFileNames } from '../../../common/base/weight-files.ts';
-import { sharedFailure, sharedMessage } from '../../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { distilledModelIn, openCheckpoint, type Checkpoint } from '../checkpoint.ts';
 import { VOCABULARY_FILES } from '../tokenizer/vocabulary-files.ts';
 import { expectFiniteWeights } from '../weights/expect-numbers.ts';
@@ -110,10 +110,10 @@ export function createModelStore(
   };
   const missing = async (name: string): Promise<Failure> => {
     const names = [...Object.keys(embedded), ...(await list()).map((model) => model.name)];
-    const known = names.length === 0 ? sharedMessage('noModelsAdded') : sharedMessage('modelsAvailable', { names });
+    const known = names.length === 0 ? failureMessage('noModelsAdded') : failureMessage('modelsAvailable', { names });
     const isHubName = /^[\w.-]+\/[\w.-]+$/.test(name);
-    const advice = isHubName ? sharedMessage('addFromHub', { name }) : sharedMessage('chooseAvailableModel');
-    return sharedFailure('model-missing', 'modelUnknown', {
+    const advice = isHubName ? failureMessage('addFromHub', { name }) : failureMessage('chooseAvailableModel');
+    return failureFor('model-missing', 'modelUnknown', {
       name: JSON.stringify(name),
       known: known.sentence,
       advice: advice.sentence,
@@ -166,9 +166,9 @@ function sanitiseName(text: string): string {
 }
 
 function freeName(root: string, embedded: Readonly<Record<string, string>>, name: string): string {
-  if (!MODEL_NAME.test(name)) throw sharedFailure('option-invalid', 'modelNameInvalid', { name: JSON.stringify(name) });
+  if (!MODEL_NAME.test(name)) throw failureFor('option-invalid', 'modelNameInvalid', { name: JSON.stringify(name) });
   if (Object.hasOwn(embedded, name) || existsSync(join(root, name)))
-    throw sharedFailure('model-exists', 'modelNameTaken', { name });
+    throw failureFor('model-exists', 'modelNameTaken', { name });
   return name;
 }
 
@@ -183,7 +183,7 @@ async function checkModel(
   path: string,
   { onProgress, signal }: Pick<AddModelOptions, 'onProgress' | 'signal'>,
 ): Promise<CheckedModel> {
-  if (distilledModelIn(resolve(path))) throw sharedFailure('model-exists', 'modelIsBuiltIn');
+  if (distilledModelIn(resolve(path))) throw failureFor('model-exists', 'modelIsBuiltIn');
   onProgress?.({ phase: 'checking', doneBytes: 0, totalBytes: 0 });
   const checkpoint = openCheckpoint(path);
   try {

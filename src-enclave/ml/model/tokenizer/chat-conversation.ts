@@ -2,7 +2,7 @@
 // these positions, so we replace a response with a placeholder and see which part changes.
 
 import type { Failure } from '../../../common/base/failure.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Message } from '../../../data/rows/conversation.ts';
 import type { ChatSource } from './chat-format.ts';
 import { renderChat, TemplateRefusal } from './chat-template.ts';
@@ -94,5 +94,5 @@ function orRefused(render: () => string, isMarked: boolean): string {
 }
 
 function refused(reason: string): Failure {
-  return sharedFailure('model-unsupported', 'templateRejects', { reason });
+  return failureFor('model-unsupported', 'templateRejects', { reason });
 }

@@ -2,7 +2,7 @@
 // once. Real questions are then inserted as plain text and never pass through the template.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { renderChat } from './chat-template.ts';
 
 export type ChatFormat = {
@@ -63,6 +63,6 @@ export function chatFormat(source: ChatSource, hasToken: (token: string) => bool
 
 function parted(text: string, mark: string): readonly [string, string] {
   const parts = text.split(mark);
-  if (parts.length !== 2) throw sharedFailure('model-unsupported', 'templateUnsupported');
+  if (parts.length !== 2) throw failureFor('model-unsupported', 'templateUnsupported');
   return [expectDefined(parts[0], 'before'), expectDefined(parts[1], 'after')];
 }

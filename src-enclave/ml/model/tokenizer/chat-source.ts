@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { z } from 'zod';
 
 import { orFail } from '../../../common/base/failure.ts';
-import { sharedFailure, sharedMessage } from '../../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import type { ChatSource } from './chat-format.ts';
 
 const MAX_FILE_BYTES = 16_000_000;
@@ -34,7 +34,7 @@ export function readChatSource(folder: string): ChatSource {
 }
 
 function parseConfig(text: string, folder: string): z.infer<typeof configSchema> {
-  return orFail('tokenizer-invalid', sharedMessage('tokenizerConfigDamaged', { folder: basename(folder) }), () =>
+  return orFail('tokenizer-invalid', failureMessage('tokenizerConfigDamaged', { folder: basename(folder) }), () =>
     configSchema.parse(JSON.parse(text)),
   );
 }
@@ -43,6 +43,6 @@ function readSmall(folder: string, name: string): string | null {
   const path = join(folder, name);
   if (!existsSync(path)) return null;
   if (statSync(path).size > MAX_FILE_BYTES)
-    throw sharedFailure('tokenizer-invalid', 'tokenizerFileTooLarge', { folder: basename(folder), name });
+    throw failureFor('tokenizer-invalid', 'tokenizerFileTooLarge', { folder: basename(folder), name });
   return readFileSync(path, 'utf8');
 }

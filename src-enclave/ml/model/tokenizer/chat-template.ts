@@ -4,7 +4,7 @@
 import { Environment, Interpreter, parse, tokenize } from '@huggingface/jinja';
 
 import { Failure } from '../../../common/base/failure.ts';
-import { sharedFailure, sharedMessage } from '../../../common/i18n/shared-failure.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 
 const MAX_TEMPLATE = 1_000_000;
 const MAX_RANGE = 10_000;
@@ -24,7 +24,7 @@ type TemplateVariables = {
 export class TemplateRefusal extends Failure {
   readonly reason: string;
   constructor(reason: string) {
-    super('model-unsupported', sharedMessage('templateUnusable', { reason }));
+    super('model-unsupported', failureMessage('templateUnusable', { reason }));
     this.reason = reason;
   }
 }
@@ -73,5 +73,5 @@ function boundedRange(start: number, stop?: number, step = 1): number[] {
 }
 
 function unusable(reason: string, cause?: unknown): Failure {
-  return sharedFailure('model-unsupported', 'templateUnusable', { reason }, { cause });
+  return failureFor('model-unsupported', 'templateUnusable', { reason }, { cause });
 }

@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { GgufValue } from '../weights/gguf-header.ts';
 import type { ChatSource } from './chat-format.ts';
 
@@ -58,14 +58,14 @@ export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, file
   const parsed = metadataSchema.safeParse(
     Object.fromEntries(members.map(([key, value]) => [key.slice(prefix.length), value])),
   );
-  if (!parsed.success) throw sharedFailure('tokenizer-invalid', 'ggufWithoutTokenizer', { name: fileName });
+  if (!parsed.success) throw failureFor('tokenizer-invalid', 'ggufWithoutTokenizer', { name: fileName });
   switch (parsed.data.model) {
     case 'gpt2':
       return byteLevelJson(parsed.data, fileName);
     case 'llama':
       return sentencePieceJson(parsed.data, /phi-?3/i.test(String(metadata.get('general.name'))));
     default:
-      throw sharedFailure('model-unsupported', 'tokenizerUnsupported', {
+      throw failureFor('model-unsupported', 'tokenizerUnsupported', {
         name: fileName,
         type: JSON.stringify(parsed.data.model.slice(0, 60)),
       });
@@ -215,7 +215,7 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
         isWholeWordFirst: false,
       };
     default:
-      throw sharedFailure('model-unsupported', 'preTokenizerUnsupported', {
+      throw failureFor('model-unsupported', 'preTokenizerUnsupported', {
         name: fileName,
         type: JSON.stringify(pre.slice(0, 60)),
       });

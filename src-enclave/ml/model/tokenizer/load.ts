@@ -7,7 +7,7 @@ import { basename, join, resolve } from 'node:path';
 import { z } from 'zod';
 
 import { Failure } from '../../../common/base/failure.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { GgufValue } from '../weights/gguf-header.ts';
 import { ggufChatSource, ggufTokenizerJson } from './gguf-tokenizer.ts';
 import { noChatSource, type ChatSource } from './chat-format.ts';
@@ -74,7 +74,7 @@ function folderSource({ folder, shownName, bytes, chat }: FolderFiles, modelVoca
   const json = bytes
     ? parseJson(bytes.toString('utf8'), shownName)
     : withReason(shownName, () => tokenizerJsonOfVocabulary(folder));
-  if (json === null) throw sharedFailure('tokenizer-invalid', 'tokenizerMissing', { folder: basename(folder) });
+  if (json === null) throw failureFor('tokenizer-invalid', 'tokenizerMissing', { folder: basename(folder) });
   return [withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, chat];
 }
 
@@ -113,7 +113,7 @@ export function tokenizerFromJson(
   );
   const largestId = Math.max(core.largestId, ...templateIds);
   if (largestId >= modelVocabSize)
-    throw sharedFailure('tokenizer-invalid', 'tokenizerOfOtherModel', {
+    throw failureFor('tokenizer-invalid', 'tokenizerOfOtherModel', {
       name: shownName,
       id: String(largestId),
       size: String(modelVocabSize),
@@ -145,5 +145,5 @@ function parseJson(text: string, shownName: string): unknown {
 }
 
 function invalid(shownName: string, reason: string, cause?: unknown): Failure {
-  return sharedFailure('tokenizer-invalid', 'tokenizerUnusable', { name: shownName, reason }, { cause });
+  return failureFor('tokenizer-invalid', 'tokenizerUnusable', { name: shownName, reason }, { cause });
 }

@@ -1,7 +1,7 @@
 // Converts text to token IDs and back for one model. It adds special tokens and truncates in the same way as Hugging Face's tokenizers, so
 // callers never need to truncate IDs themselves.
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Message } from '../../../data/rows/conversation.ts';
 import { templateOf, renderConversation, type ReasoningBlock, type RenderedConversation } from './chat-conversation.ts';
 import { chatFormat, type ChatFormat, type ChatSource } from './chat-format.ts';
@@ -140,7 +140,7 @@ function pairLengths(first: number, second: number, room: number, cut: PairCut):
 
 function remainder(length: number, surplus: number): number {
   if (length > surplus) return length - surplus;
-  throw sharedFailure('data-invalid', 'pairNotTruncatable');
+  throw failureFor('data-invalid', 'pairNotTruncatable');
 }
 
 function filled(

@@ -10,7 +10,7 @@ import { bytesOf } from './float-buffer.ts';
 import { copyBytes } from '../../engine/bulk-memory.ts';
 import { fromStored } from '../../../common/base/sealed-folders.ts';
 import { magicBytes, isSealed } from '../../../common/base/sealed-bytes.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 
 /** Reads are split into pieces of this size, because the operating system refuses single reads of 2 GiB or more. */
 const MAX_READ_BYTES = 1 << 28;
@@ -34,7 +34,7 @@ export function openByteSource(path: string): ByteSource {
   const status = fstatSync(descriptor);
   if (!status.isFile()) {
     closeSync(descriptor);
-    throw sharedFailure('model-missing', 'weightsNotFile', { name });
+    throw failureFor('model-missing', 'weightsNotFile', { name });
   }
   let isOpen = true;
   return {
@@ -98,7 +98,7 @@ export function filledFromHalves(
 
 /** Returns the standard failure for a weight file that violates its format. */
 export function corrupt(fileName: string, reason: string): Failure {
-  return sharedFailure('model-corrupt', 'weightsDamaged', { name: fileName, reason });
+  return failureFor('model-corrupt', 'weightsDamaged', { name: fileName, reason });
 }
 
 function openForReading(path: string, name: string): number {
@@ -106,7 +106,7 @@ function openForReading(path: string, name: string): number {
     return openSync(path, 'r');
   } catch (error) {
     if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-      throw sharedFailure('model-missing', 'weightsMissing', { path }, { cause: error });
+      throw failureFor('model-missing', 'weightsMissing', { path }, { cause: error });
     throw asFailure(error, `reading ${name}`);
   }
 }

@@ -4,7 +4,7 @@
 import { setImmediate } from 'node:timers/promises';
 
 import { throwIfCancelled } from '../../../common/base/failure.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Checkpoint } from '../checkpoint.ts';
 import { expectedTensors } from '../family-tensors.ts';
 import { readInPieces } from './row-ranges.ts';
@@ -22,7 +22,7 @@ export async function expectFiniteWeights(
     const info = weights.tensors.get(name);
     if (info === undefined || !floats.has(info.format)) continue;
     for (const piece of readInPieces(weights, name)) {
-      if (!areFinite(piece)) throw sharedFailure('model-corrupt', 'weightsNotFinite', { model, tensor: name });
+      if (!areFinite(piece)) throw failureFor('model-corrupt', 'weightsNotFinite', { model, tensor: name });
       await setImmediate();
       throwIfCancelled(signal);
     }

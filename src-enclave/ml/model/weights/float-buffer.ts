@@ -1,6 +1,6 @@
 // Allocates buffers for dequantised weights, in ordinary memory or in memory that worker threads can share.
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 
 /** The length of the longest float32 array. Electron's allocator ends just below 2 GiB (electron/electron#52923). */
 export const maxFloats = process.versions['electron'] === undefined ? Infinity : 2 ** 29 - 2 ** 20;
@@ -13,7 +13,7 @@ export type FloatMemory = boolean | Float32Array;
  * @throws Failure model-unsupported if it would be longer than `maxFloats`.
  */
 export function allocateFloats(length: number, memory: FloatMemory): Float32Array {
-  if (length > maxFloats) throw sharedFailure('model-unsupported', 'matrixTooLarge');
+  if (length > maxFloats) throw failureFor('model-unsupported', 'matrixTooLarge');
   if (memory instanceof Float32Array && memory.length >= length) return memory.subarray(0, length);
   return memory === true ? new Float32Array(new SharedArrayBuffer(length * 4)) : new Float32Array(length);
 }

@@ -1,7 +1,7 @@
 // Presents a GGUF file as the equivalent transformers model, by converting its tensor names, the row order of q and k, and its
 // configuration. This reverses what llama.cpp's converters do (its conversion folder has one file per family).
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import type { ModelConfig } from '../config.ts';
 import { parseModelConfig } from '../parse-config.ts';
@@ -146,19 +146,19 @@ export function openGgufModel(file: GgufFile): GgufModel {
   const name = String(file.metadata.get('general.architecture'));
   const architecture = architectures.get(name);
   if (architecture === undefined)
-    throw sharedFailure('model-unsupported', 'ggufArchitecture', {
+    throw failureFor('model-unsupported', 'ggufArchitecture', {
       name: file.name,
       architecture: quote(name),
       supported: [...architectures.keys()].join(', '),
     });
   if (Number(file.metadata.get(`${name}.expert_count`) ?? 0) > 0)
-    throw sharedFailure('model-unsupported', 'ggufExperts', { name: file.name });
+    throw failureFor('model-unsupported', 'ggufExperts', { name: file.name });
   // These keys mark the multimodal RoPE of GLM-4V, and a Granite without RoPE.
   if (
     file.metadata.has('glm4.rope.dimension_sections') ||
     file.metadata.get('granite.rope.scaling.finetuned') === false
   )
-    throw sharedFailure('model-unsupported', 'ggufPositions', { name: file.name });
+    throw failureFor('model-unsupported', 'ggufPositions', { name: file.name });
   const config = withRotaryFactors(parseModelConfig(configFromMetadata(file, name, architecture), file.name), file);
   return { config, weights: makeStore(file, name, architecture, config) };
 }
@@ -168,7 +168,7 @@ function withRotaryFactors(config: ModelConfig, file: GgufFile): ModelConfig {
   if (config.architecture !== 'rotary' || !file.tensors.has('rope_freqs.weight')) return config;
   const factors = [...file.read('rope_freqs.weight')];
   if (factors.length !== config.rotaryDim / 2 || !factors.every((factor) => factor > 0))
-    throw sharedFailure('model-corrupt', 'ggufRopeInvalid', { name: file.name });
+    throw failureFor('model-corrupt', 'ggufRopeInvalid', { name: file.name });
   return factors.every((factor) => factor === 1) ? config : { ...config, ropeScaling: { kind: 'factors', factors } };
 }
 

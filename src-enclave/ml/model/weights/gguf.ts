@@ -1,7 +1,7 @@
 // Opens a GGUF file and gives access to its metadata and tensors under their original names. A tensor of an unsupported type fails only
 // when it is read, not when the file is opened. gguf-model.ts converts names and row order for each family.
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { corrupt, filled, filledFromHalves, openByteSource, type ByteSource } from './byte-source.ts';
 import { allocateFloats, type FloatMemory } from './float-buffer.ts';
@@ -62,7 +62,7 @@ export function weightFormatOf(typeName: string): WeightFormat | null {
 function readTensor(source: ByteSource, tensor: GgufTensor, memory: FloatMemory): Float32Array {
   const format = weightFormatOf(tensor.type.name);
   if (format === null)
-    throw sharedFailure('model-unsupported', 'ggufTypeUnsupported', {
+    throw failureFor('model-unsupported', 'ggufTypeUnsupported', {
       name: source.name,
       tensor: quote(tensor.name),
       type: tensor.type.name,

@@ -2,7 +2,7 @@
 // stays a string and a call is only recorded, so nothing is ever executed. Any name that a dictionary of tensors does not need is rejected.
 
 import type { Failure } from '../../../common/base/failure.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ByteReader } from './byte-reader.ts';
 import { corrupt } from './byte-source.ts';
 import { quote } from './strict-json.ts';
@@ -34,7 +34,7 @@ export function readPickle(reader: ByteReader, fileName: string): Pickled {
   const marks: number[] = [];
   const memo = new Map<number, Pickled>();
   const broken = (): Failure => corrupt(fileName, 'its list of tensors cannot be read');
-  const refused = (what: string): Failure => sharedFailure('model-pickled', 'pickledObjects', { name: fileName, what });
+  const refused = (what: string): Failure => failureFor('model-pickled', 'pickledObjects', { name: fileName, what });
   const top = (): Pickled => {
     const value = stack.at(-1);
     if (value === undefined) throw broken();

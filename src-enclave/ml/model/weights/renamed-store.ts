@@ -1,7 +1,7 @@
 // Presents a weight store under canonical names, with every linear weight as [out, in]. The canonical names are those of the family's model
 // with a language head (`bert.…` and `cls.…`, `model.…` and `lm_head.weight`), so other code needs only one spelling.
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelConfig, OwnClassifier } from '../config.ts';
 import { allocateFloats, type FloatMemory } from './float-buffer.ts';
 import { copiedRows } from './row-ranges.ts';
@@ -25,7 +25,7 @@ export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAs
   for (const info of store.tensors.values()) {
     const name = canonicalName(info.name, prefix, config);
     if (name === null) continue;
-    if (tensors.has(name)) throw sharedFailure('model-corrupt', 'tensorTwice', { tensor: quote(name) });
+    if (tensors.has(name)) throw failureFor('model-corrupt', 'tensorTwice', { tensor: quote(name) });
     sourceNames.set(name, info.name);
     tensors.set(
       name,

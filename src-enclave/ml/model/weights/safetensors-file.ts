@@ -2,7 +2,7 @@
 // tensor (safetensors.ts). Written files are byte-identical to those of the Python library.
 
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { elementCount, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { filled, filledFromHalves, openStoredSource, type ByteSource } from './byte-source.ts';
 import { bytesOf } from './float-buffer.ts';
@@ -45,7 +45,7 @@ export function floatTensor(file: SafetensorsFile, name: string): NamedTensor {
   const tensor = file.tensors.get(name);
   if (tensor?.dtype === 'F32' || tensor?.dtype === 'F16' || tensor?.dtype === 'BF16')
     return { shape: tensor.shape, values: tensor.values };
-  throw sharedFailure('model-corrupt', 'floatTensorMissing', { name: file.name, tensor: quote(name) });
+  throw failureFor('model-corrupt', 'floatTensorMissing', { name: file.name, tensor: quote(name) });
 }
 
 /** Returns all tensors of a file that contains only float tensors. @throws Failure model-corrupt. */
@@ -108,7 +108,7 @@ function readValues(source: ByteSource, entry: SafetensorsEntry): SafetensorsVal
     case 'BF16':
       return { dtype, values: filledFromHalves(source, entry.offset, dtype, new Float32Array(elements)) };
     default:
-      throw sharedFailure('model-unsupported', 'tensorTypeUnsupported', {
+      throw failureFor('model-unsupported', 'tensorTypeUnsupported', {
         name: source.name,
         tensor: quote(entry.name),
         type: dtype,

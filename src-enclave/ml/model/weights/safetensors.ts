@@ -5,7 +5,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { weightFilesAmong } from '../../../common/base/weight-files.ts';
 import { dequantiseRows, type Int8Rows } from '../../engine/int8-rows.ts';
@@ -62,7 +62,7 @@ export function openSafetensors(pathOrPaths: string | readonly string[]): Weight
 /** Returns a folder's weight files in reading order. @throws Failure model-missing, model-corrupt. */
 export function weightFilesOf(folder: string): readonly string[] {
   const names = weightFilesAmong((name) => existsSync(join(folder, name)));
-  if (names === undefined) throw sharedFailure('model-missing', 'modelWithoutWeights', { folder: basename(folder) });
+  if (names === undefined) throw failureFor('model-missing', 'modelWithoutWeights', { folder: basename(folder) });
   if (existsSync(join(folder, names.whole))) return [join(folder, names.whole)];
   const indexPath = join(folder, names.index);
   const index = indexSchema.safeParse(readSmallJson(indexPath));
@@ -133,7 +133,7 @@ function makeStore(stored: ReadonlyMap<string, Stored>, close: () => void): Weig
     tensors,
     read(name, memory = false, rows) {
       const found = stored.get(name);
-      if (found === undefined) throw sharedFailure('model-corrupt', 'tensorMissing', { tensor: quote(name) });
+      if (found === undefined) throw failureFor('model-corrupt', 'tensorMissing', { tensor: quote(name) });
       if (found.entry.strides === undefined) return readFloats(narrowed(found, rows), memory);
       return copiedRows(readFloats(found, memory), found.entry.shape, rows, memory);
     },

@@ -1,6 +1,6 @@
 // The head of the structured extraction task, without the extractors that read letters (index.ts).
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { isEncoder } from '../../model/config.ts';
 import { newClassifier } from '../../model/heads/published-classifier.ts';
 import { linearModel } from '../../../common/schemas/tasks/fields/options.ts';
@@ -10,7 +10,7 @@ export const fieldsHead: Pick<TaskKind, 'head' | 'evaluator'> = {
   head: (checkpoint, ...rest) => {
     if (!isEncoder(checkpoint.config)) return { kind: 'languageModel' };
     if (checkpoint.name === linearModel) return { ...newClassifier(checkpoint, ...rest), isMultiLabel: true };
-    throw sharedFailure('model-unsupported', 'extractionWithEncoder', { name: checkpoint.name, linear: linearModel });
+    throw failureFor('model-unsupported', 'extractionWithEncoder', { name: checkpoint.name, linear: linearModel });
   },
   evaluator: (labels) => ({
     labels,

@@ -1,7 +1,7 @@
 // The generative tasks, in which a decoder is trained on responses to questions, on the assistant's turns in a conversation, or on plain
 // text.
 
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { isEncoder } from '../../model/config.ts';
 import { writeAnswers } from '../../training/generation/answers.ts';
 import { defaultResponseTokens } from '../../training/generation/response-length.ts';
@@ -12,7 +12,7 @@ import { languageModelHead } from './head.ts';
 const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
     if (!isEncoder(config)) return encode(example, tokenizer, config, options);
-    throw sharedFailure('model-unsupported', 'encoderCannotGenerate');
+    throw failureFor('model-unsupported', 'encoderCannotGenerate');
   },
   anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),
   ...languageModelHead,

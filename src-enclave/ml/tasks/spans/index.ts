@@ -2,7 +2,7 @@
 // ForTokenClassification models, which also reads the neighbouring tokens (model/heads/window-head.ts).
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { isEncoder } from '../../model/config.ts';
 import { tagCount, wordsAfterSeparators } from '../../model/objectives/token-tags.ts';
 import type { FoundSpan } from '../../../common/schemas/tasks/spans/offsets.ts';
@@ -32,7 +32,7 @@ export const spans: TaskKind = {
   encode: (example, tokenizer, _, reading) => encodeSpans(example, tokenizer, reading),
   anyTarget: (tokens) => ({ kind: 'tokens', tags: new Int16Array(tokens) }),
   head: ({ name, config }, labels, { tagger }) => {
-    if (!isEncoder(config)) throw sharedFailure('model-unsupported', 'entitiesNeedEncoder', { name });
+    if (!isEncoder(config)) throw failureFor('model-unsupported', 'entitiesNeedEncoder', { name });
     const classes = tagCount(labels);
     return {
       kind: 'classification',

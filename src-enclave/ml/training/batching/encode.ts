@@ -4,7 +4,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
-import { sharedMessage } from '../../../common/i18n/shared-failure.ts';
+import { failureMessage } from '../../../common/i18n/failure-messages.ts';
 import type { Example } from '../../../data/rows/task-data.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
@@ -92,7 +92,7 @@ export class TextTooLong extends Failure {
   constructor(row: number, maxTokens: number, isPatient = false) {
     super(
       'data-invalid',
-      sharedMessage(isPatient ? 'patientNotesTooLong' : 'rowTextTooLong', { row: String(row + 1), limit: maxTokens }),
+      failureMessage(isPatient ? 'patientNotesTooLong' : 'rowTextTooLong', { row: String(row + 1), limit: maxTokens }),
     );
   }
 }

@@ -2,7 +2,7 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { cancellation } from '../../../common/base/failure.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { withoutDetails } from '../../../common/schemas/results/case-figures.ts';
 import type { Confusion, Metrics } from '../../../common/schemas/results/metrics.ts';
 import { fittingTexts, planByMemory } from '../batching/step-memory.ts';
@@ -127,7 +127,7 @@ export async function judgeModel(
   onBatch: () => void = () => undefined,
   decision: Decision | null = null,
 ): Promise<Judgement> {
-  if (texts.length === 0) throw sharedFailure('data-empty', 'nothingToEvaluate');
+  if (texts.length === 0) throw failureFor('data-empty', 'nothingToEvaluate');
   const { definition } = session;
   if (evaluator.judgeLinear && definition.head.kind !== 'languageModel')
     return await evaluator.judgeLinear(definition.words, texts, { signal, onHeartbeat: onBatch });

@@ -2,7 +2,7 @@
 // nowhere else.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Decoding, Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
@@ -145,8 +145,7 @@ export async function* streamAnswer(
   const reserved = Math.min(how.maxNewTokens, defaultResponseTokens, Math.floor(positions / 4));
   const room = Math.min(positions - reserved, maxPromptTokens(definition));
   const prompt = promptOf(writer, asked);
-  if (prompt.length > room)
-    throw sharedFailure('data-invalid', 'promptTooLong', { tokens: prompt.length, limit: room });
+  if (prompt.length > room) throw failureFor('data-invalid', 'promptTooLong', { tokens: prompt.length, limit: room });
   const draft = newDraft(writer, prompt, how.maxNewTokens);
   // All parts draw from one stream of random numbers.
   const choose = chooserFor(writer, [draft], how);

@@ -2,7 +2,7 @@
 // names. The word head, the decision, the baseline and a replaced linear stage use prefixes that no adapter has.
 
 import { z } from 'zod';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { wordHeadOf, wordTensors, expectNoUnknownTensors } from '../../model/adapters/word-file.ts';
@@ -92,7 +92,7 @@ function partOf(tensors: NamedTensors, classes: number): Part {
   const words = wordHeadOf(tensors, classes);
   const { decision, fineTuning } = (carried && carriedIn(carried)) ?? {};
   if (decision === undefined || (words === null && tensors.size > 1))
-    throw sharedFailure('adapter-mismatch', 'publishedModelDiffers');
+    throw failureFor('adapter-mismatch', 'publishedModelDiffers');
   if (words !== null)
     expectNoUnknownTensors(
       words,

@@ -2,9 +2,9 @@
 
 import type { Failure } from '../../../common/base/failure.ts';
 import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
-import { sharedFailure } from '../../../common/i18n/shared-failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 
-export const malformed = (): Failure => sharedFailure('message-invalid', 'statisticsRequestDiffers');
+export const malformed = (): Failure => failureFor('message-invalid', 'statisticsRequestDiffers');
 
 export function tensorIn(tensors: NamedTensors, name: string, length?: number): NamedTensor {
   const tensor = tensors.get(name);

@@ -16,7 +16,8 @@ import { shownAnswers } from '../../../workflows/runs/evaluation/generated-examp
 import { textsToAnswer } from '../../../workflows/runs/evaluation/score-generation.ts';
 import { predictTexts } from '../../../workflows/runs/predict/predict-texts.ts';
 import { openChosenData } from '../../../workflows/runs/run-data.ts';
-import { expectSupport, isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { expectSupport } from '../../../common/schemas/tasks/expect-support.ts';
 import type { OpenedModel } from './opened-models.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 import { withVisibleBoundaries } from '../../../common/schemas/datasets/patient-notes.ts';

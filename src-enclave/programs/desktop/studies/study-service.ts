@@ -7,7 +7,8 @@ import { basename, extname, join } from 'node:path';
 import { describePolicy } from '../../../security/attestation/policy-file.ts';
 import { dataFolders } from '../../../common/base/data-root.ts';
 import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { choicesOfHospital } from '../../../common/options/combinations/choices.ts';
 import { expectCombination } from '../../../common/options/combinations/refusals.ts';
 import { move } from '../../../common/base/move.ts';
@@ -94,7 +95,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     const isRedacted = terms.redactsInputs === undefined && agreement !== null && agreement.registered !== null;
     if (existsSync(folder)) return { folder, isRedacted };
     const isKept = decodeTerms(terms).keepsModel;
-    const why = isKept ? phrase('modelOnServer') : phrase('noRoundYet');
+    const why = isKept ? sentence('failures.modelOnServer') : sentence('failures.noRoundYet');
     throw failureFor('run-nothing-to-export', 'studyWithoutAdapter', { why });
   };
 

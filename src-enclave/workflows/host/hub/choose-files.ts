@@ -8,7 +8,8 @@ import type { Failure } from '../../../common/base/failure.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { isPoolingFile } from '../../../common/base/pooling-files.ts';
 import { weightFileNames, weightFilesAmong } from '../../../common/base/weight-files.ts';
-import { failureFor, phrase, quantity } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, quantity } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import type { HubFile } from './hub-listing.ts';
 
 export type ChosenFile = {
@@ -106,7 +107,8 @@ function namedGguf(files: readonly HubFile[], ggufs: readonly HubFile[], repo: s
   const found = ggufs.find(({ path }) => path === wanted);
   if (found !== undefined) return found;
   if (files.some(({ path }) => path === wanted)) throw failureFor('option-invalid', 'hubOnlyGgufByName');
-  const choice = ggufs.length === 0 ? phrase('hubNoGgufs') : phrase('hubGgufs', { names: listed(ggufs) });
+  const choice =
+    ggufs.length === 0 ? sentence('failures.hubNoGgufs') : sentence('failures.hubGgufs', { names: listed(ggufs) });
   throw failureFor('hub-missing', 'hubNoSuchFile', { repo, choice });
 }
 

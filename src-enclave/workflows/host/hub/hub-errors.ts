@@ -2,7 +2,8 @@
 // never include an error page's body, a token or a signed URL.
 
 import { Failure, type FailureMessage } from '../../../common/base/failure.ts';
-import { failureFor, failureMessage, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 
 export type HubSubject = {
   readonly repo: string;
@@ -46,7 +47,7 @@ export function licenceFailure({ repo, page }: HubSubject, hasToken: boolean): F
   return failureFor('hub-forbidden', 'hubLicenceNeeded', {
     repo,
     page,
-    account: phrase(hasToken ? 'hubWithTokenOwner' : 'hubWithNewToken'),
+    account: sentence(hasToken ? 'failures.hubWithTokenOwner' : 'failures.hubWithNewToken'),
   });
 }
 
@@ -64,7 +65,7 @@ function missing(code: string | null, { repo, revision, file }: HubSubject): Fai
   if (file !== undefined) return failureFor('hub-missing', 'hubFileMissing', { repo, file });
   return failureFor('hub-missing', 'hubModelMissing', {
     repo,
-    orRevision: code === null && phrase('hubOrRevision', { revision }),
+    orRevision: code === null && sentence('failures.hubOrRevision', { revision }),
   });
 }
 

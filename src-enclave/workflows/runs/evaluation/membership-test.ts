@@ -20,7 +20,7 @@ import { chosenOptions } from '../plan/chosen-options.ts';
 import { trainerOptions } from '../../../ml/recipe/schedule.ts';
 import { prepareRun } from '../prepare-run.ts';
 import type { PreparedRun } from '../prepare/prepared-run.ts';
-import { expectSupport } from '../../../common/schemas/tasks/index.ts';
+import { expectSupport } from '../../../common/schemas/tasks/expect-support.ts';
 import { writeMemorisation, type Memorisation } from '../../../ml/model/adapters/memorisation-file.ts';
 import { testMemorisation, lossesByText, type TextSets } from '../../../ml/training/evaluation/memorisation.ts';
 import { sumOf } from '../../../common/base/sums.ts';

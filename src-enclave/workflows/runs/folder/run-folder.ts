@@ -21,7 +21,8 @@ import { deltasOfRun, removeServerWeights } from './server-files.ts';
 import { referencesIn, withReferences } from '../../../federation/shared/sparse-deltas.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
 import { sealFolder } from '../../../common/base/sealed-folders.ts';
-import { failureFor, failureMessage, phrase, terminalOr } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, failureMessage, terminalOr } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { isPlainInRun } from '../../../security/storage/plain-files.ts';
 import { migrateRunOptions } from '../../../migrations/run.ts';
 import { migratePlan } from '../../../migrations/plan.ts';
@@ -139,7 +140,7 @@ export class RunFolder {
     const entry = await (await openJournal(path, 'state')).read();
     const state = entry ? decodeRunState(entry.bytes, deltasOfRun(path)) : initialRunState(inputsSha256);
     const isRemasked = state.inputsSha256 !== inputsSha256;
-    if (isRemasked && !hasOtherRedactionVersion(saved, plan)) throw changed(path, phrase('changedSplit'));
+    if (isRemasked && !hasOtherRedactionVersion(saved, plan)) throw changed(path, sentence('failures.changedSplit'));
     const file = join(path, 'metrics.jsonl');
     const size = existsSync(file) ? (await stat(file)).size : 0;
     if (size < state.eventsBytes) throw failureFor('run-invalid', 'runEventsCut', { path });
@@ -244,16 +245,16 @@ async function expectSamePlan(path: string, { plan, hasRetiredRecipe }: Resumpti
   const file = join(path, 'plan.json');
   if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
   const saved = await readRunPlan(path);
-  if (saved.model.sha256 !== plan.model.sha256) throw changed(path, phrase('changedModel'));
+  if (saved.model.sha256 !== plan.model.sha256) throw changed(path, sentence('failures.changedModel'));
   if (saved.data.sha256 !== plan.data.sha256 || saved.data.name !== plan.data.name)
-    throw changed(path, phrase('changedDataFile', { name: saved.data.name }));
+    throw changed(path, sentence('failures.changedDataFile', { name: saved.data.name }));
   if (canonicalJson(saved.data.leftOut ?? null) !== canonicalJson(plan.data.leftOut ?? null))
     throw failureFor('people-withdrawn', 'refusalsChanged', { path });
   // Only the fingerprint of such a run's inputs must still hold.
   if (hasRetiredRecipe && saved.adapter.trainableParameters === plan.adapter.trainableParameters) return saved;
   const { truncated } = (hasOtherRedactionVersion(saved, plan) ? saved : plan).data;
   if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
-    throw changed(path, phrase('changedSplitOrVersion'));
+    throw changed(path, sentence('failures.changedSplitOrVersion'));
   return saved;
 }
 

@@ -4,7 +4,7 @@
 import { trainingComputing } from '../compute/model-computing.ts';
 import { join } from 'node:path';
 import type { Failure } from '../../../common/base/failure.ts';
-import { failureFor, failureWith, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { openJournal } from '../../../common/base/journal.ts';
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import type { Executor } from '../../../ml/engine/executor.ts';
@@ -47,9 +47,9 @@ export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
 };
 
 function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
-  return failureWith(
+  return failureFor(
     'run-nothing-to-export',
-    given.command === 'simulate' ? phrase('noAdapterBeforeRound') : phrase('noAdapterBeforeEnd'),
+    given.command === 'simulate' ? 'noAdapterBeforeRound' : 'noAdapterBeforeEnd',
   );
 }
 

@@ -12,14 +12,8 @@ import {
 } from '../../../common/options/reading.ts';
 import type { Task } from '../../../common/schemas/results/run-events.ts';
 import { stepMemoryBudget, tokensWithin } from '../../../ml/training/batching/step-memory.ts';
-import {
-  hasFields,
-  hasLabelSets,
-  expectSupport,
-  specOf,
-  supports,
-  isGenerative,
-} from '../../../common/schemas/tasks/index.ts';
+import { hasFields, hasLabelSets, specOf, supports, isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { expectSupport } from '../../../common/schemas/tasks/expect-support.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 
 type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;

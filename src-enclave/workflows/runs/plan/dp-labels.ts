@@ -1,7 +1,8 @@
 // Checks the list of labels in a run with differential privacy. The list is stored in the adapter without noise, so if it is derived from
 // the rows, it reveals that somebody in the data has each label.
 
-import { englishOr, failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { readSplit } from '../../../data/rows/split.ts';
 import type { TaskDataset } from '../../../data/rows/task-data.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
@@ -32,7 +33,7 @@ export async function unprotectedLabelsNote(
   if (options.splitsByHash && form) {
     if (declaredForm !== undefined) return null;
     throw failureFor('option-invalid', 'formNotPrivate', {
-      advice: phrase(options.dataset === null ? 'defineForm' : 'importWithSchema'),
+      advice: sentence(options.dataset === null ? 'failures.defineForm' : 'failures.importWithSchema'),
     });
   }
   if (!options.splitsByHash || labels.length === 0 || (await areNamed(options))) return null;

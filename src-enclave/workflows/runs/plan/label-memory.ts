@@ -1,6 +1,7 @@
 // Checks before training starts whether the arrays that grow with the number of labels fit into memory.
 
-import { failureFor, phrase, quantity } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, quantity } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
 import type { Recipe } from '../../../common/schemas/recipe.ts';
@@ -35,8 +36,8 @@ export function expectLabelMemory(
   if (Math.max(ofScores, ofFit) <= memory) return;
   const [work, advice] =
     ofScores > ofFit
-      ? [phrase('evaluating', { rows }), phrase('smallerSets')]
-      : [phrase('linearStage'), phrase('smallerModel')];
+      ? [sentence('failures.evaluating', { rows }), sentence('failures.smallerSets')]
+      : [sentence('failures.linearStage'), sentence('failures.smallerModel')];
   throw failureFor('option-invalid', 'labelMemory', {
     work,
     labels: head.classes,

@@ -1,6 +1,7 @@
 // Checks before training starts whether it fits this computer's memory. If not, it is refused with the settings that would fit.
 
-import { failureFor, phrase, quantity, terminalOr } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, quantity, terminalOr } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { formatBytes } from '../../../reports/format.ts';
 import { memoryShortage } from './memory-need.ts';
 
@@ -17,6 +18,6 @@ export function expectMemory(...training: Parameters<typeof memoryShortage>): vo
     rows: quantity(formatBytes(rowBytes)),
     text: quantity(formatBytes(step)),
     memory: quantity(formatBytes(memory)),
-    ways: terminalOr(ways, phrase('smallerModel')),
+    ways: terminalOr(ways, sentence('failures.smallerModel')),
   });
 }

@@ -1,7 +1,8 @@
 // Decides in which form a study's adapter is sent, and refuses one that no message or disk can hold.
 
 import { expectRoom } from '../../../common/base/disk-space.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import type { StudyTerms } from '../../../common/schemas/study/study.ts';
@@ -27,7 +28,9 @@ export function expectSendable(definition: Trained, start: Start = {}): void {
   const detached = detachedNames(definition, start);
   const bytes = bytesOf(definition, (name) => !detached.has(name));
   if (bytes + largestHeaderBytes <= largestFrameBytes) return;
-  const remedy = phrase(definition.sparseParameterNames.size > detached.size ? 'smallerSpf' : 'smallerRank');
+  const remedy = sentence(
+    definition.sparseParameterNames.size > detached.size ? 'failures.smallerSpf' : 'failures.smallerRank',
+  );
   throw failureFor('option-invalid', 'adapterTooLargeToSend', { megabytes: String(Math.round(bytes / 1e6)), remedy });
 }
 

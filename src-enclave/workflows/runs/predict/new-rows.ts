@@ -4,7 +4,8 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { matchLabels } from '../../../data/rows/match-labels.ts';
 import { PlausibilityCheck } from '../../../data/rows/plausibility.ts';
 import { readRecords } from '../../../data/readers/read-records.ts';
@@ -231,7 +232,7 @@ export async function surveyRows(
   if (label !== null && !votes.areKnown)
     throw failureFor('label-unknown', 'otherLabels', {
       column: label,
-      labels: model.labels.slice(0, 10).join(', ') || phrase('adapterWithoutLabels'),
+      labels: model.labels.slice(0, 10).join(', ') || sentence('failures.adapterWithoutLabels'),
     });
   if (model.masking) await expectRedactable(languages, source.path);
   notes.push(...(await check.notes()), ...leftOutNotes({ refused }));

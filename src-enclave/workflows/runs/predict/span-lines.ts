@@ -2,11 +2,11 @@
 // count code points in the file's text.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import type { Tally } from '../../../common/schemas/results/predictions.ts';
-import { unsureBelow } from '../../../common/schemas/results/predictions.ts';
+import { unsureBelow, type Tally } from '../../../common/schemas/results/predictions.ts';
 import { moved, toCodePoints, type Span } from '../../../common/schemas/tasks/spans/offsets.ts';
 import { checkedSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
-import { englishOr, failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { englishOr, failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { givenSpans } from './found-spans.ts';
 import { labelIn, type NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
@@ -19,7 +19,7 @@ function trueSpans({ row, text, truth }: NewRow): readonly Span[] {
   if ('wrong' in checked)
     throw failureFor('data-invalid', 'inRow', {
       row: String(row),
-      problem: englishOr(checked.wrong, phrase('badAnnotation')),
+      problem: englishOr(checked.wrong, sentence('failures.badAnnotation')),
     });
   return checked.spans;
 }

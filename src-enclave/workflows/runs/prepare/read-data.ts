@@ -1,6 +1,6 @@
 // The first stage of preparing a run. It reads and checks the rows, and chooses the head that suits their labels.
 
-import { failureFor, failureWith, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { summariseLabels, suppressed } from '../../../data/rows/label-summary.ts';
@@ -27,10 +27,7 @@ export async function readData({ options, checkpoint, controls }: RunRequest, da
     if (registered === null) expectPlausible(read, options.confirmReading);
   }
   if (read.examples.test.length === 0)
-    throw failureWith(
-      'data-empty',
-      read.form && read.rowsDropped.withoutLabel > 0 ? phrase('noTestForms') : phrase('noTestRows'),
-    );
+    throw failureFor('data-empty', read.form && read.rowsDropped.withoutLabel > 0 ? 'noTestForms' : 'noTestRows');
   if (registered !== null && isActivelySampled(registered.card) && foldsOf(options) !== null)
     throw failureFor('option-invalid', 'foldsNotRandom', { title: registered.card.title });
   const ofLabels = await unprotectedLabelsNote(options, read);

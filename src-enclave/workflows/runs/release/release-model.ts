@@ -3,7 +3,8 @@
 // for close versions that have left and for memorisation, and writes the audit entry.
 
 import { basename, resolve } from 'node:path';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import { releaseAfterRestore } from '../../../data/registry/permission.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { auditName } from '../../../common/schemas/datasets/audit-event.ts';
@@ -59,7 +60,9 @@ export type Release = {
 export function expectNoTestRun(lineage: Lineage): void {
   const place = lineage.findIndex(({ isTestRun }) => isTestRun);
   if (place === -1) return;
-  throw failureFor('not-permitted', 'testRunStays', { origin: phrase(place === 0 ? 'comesFrom' : 'buildsOn') });
+  throw failureFor('not-permitted', 'testRunStays', {
+    origin: sentence(place === 0 ? 'failures.comesFrom' : 'failures.buildsOn'),
+  });
 }
 
 /** Returns the name of the adapter's run or study, or of a model, without its path. */

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { openJournal, type Journal } from '../../../common/base/journal.ts';
-import { sharedMessage } from '../../../common/i18n/shared-failure.ts';
+import { failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { digestBytes, FloatFiles } from '../../../federation/shared/float-files.ts';
 import { sharedFloats } from '../../../ml/engine/parameter-layout.ts';
 import type { TrainerSnapshot } from '../../../ml/training/trainer.ts';
@@ -30,7 +30,7 @@ export const hasCheckpoint = (folder: string): boolean => existsSync(join(folder
 export const hasTrainingEnded = (folder: string): boolean => existsSync(join(folder, endedFile));
 
 const checkpointPieces = (folder: string): FloatFiles =>
-  new FloatFiles(join(folder, 'checkpoint'), sharedMessage('serverCheckpointDamaged'));
+  new FloatFiles(join(folder, 'checkpoint'), failureMessage('serverCheckpointDamaged'));
 
 export async function removeCheckpoint(folder: string): Promise<void> {
   // The journal goes first, so that it never refers to pieces that are gone.

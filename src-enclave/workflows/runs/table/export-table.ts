@@ -5,12 +5,12 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { Failure, Phrase } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence, messagesOf } from '../../../common/i18n/sentence.ts';
 import type { LabelExport } from '../../../common/ipc/label-calls.ts';
 import { needsReview, valueColumns } from '../../../common/schemas/datasets/dataset-table.ts';
 import { redcapIdNote } from '../../../common/schemas/datasets/redcap-keys.ts';
 import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
-import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { fileOfRow, filesOf } from '../../../data/registry/additions/dataset-files.ts';
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
 import type { DatasetTable, JoinedRow } from '../../../data/registry/table/dataset-table.ts';
@@ -90,7 +90,7 @@ function plainLines(columns: readonly Column[], { start, line, pack }: TableWrit
     for await (const row of rows) {
       const cells = columns.map(([, cell]) => cell(row));
       if (pack !== null && cells.some((cell) => String(cell).length > maxCellLength))
-        throw tooLarge(phrase('cellTooLong', { row: String(row.sourceRow ?? row.row + 1) }));
+        throw tooLarge(sentence('failures.cellTooLong', { row: String(row.sourceRow ?? row.row + 1) }));
       yield { text: line(cells), hasPrediction: row.predicted !== null };
     }
   }
@@ -129,7 +129,7 @@ export async function exportTable(table: DatasetTable, request: Request, working
   async function* lines(): AsyncGenerator<string> {
     yield header;
     for await (const { text, hasPrediction } of linesOf(countedRows())) {
-      if (++rows >= writer.maxLines) throw tooLarge(phrase('tooManyLines'));
+      if (++rows >= writer.maxLines) throw tooLarge(sentence('failures.tooManyLines'));
       if (hasPrediction) predictions++;
       yield text;
     }

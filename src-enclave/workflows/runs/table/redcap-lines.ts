@@ -4,7 +4,8 @@
 // predictions that need review and those of a test run.
 
 import type { Failure, Phrase } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { sentence } from '../../../common/i18n/message.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import {
   placeColumns,
@@ -35,14 +36,14 @@ function variablesOf({ form, columns }: DatasetCard, values: readonly number[]):
 /** The ID column is never given the dictionary's name, because REDCap would then take a letter's number for a patient's. */
 function headerOf(card: DatasetCard, variables: readonly Variable[]): string {
   const { recordId, title, columns } = card;
-  if (recordId === undefined) throw refuse(phrase('redcapNeedsIds', { title }));
+  if (recordId === undefined) throw refuse(sentence('failures.redcapNeedsIds', { title }));
   const note = redcapIdNote(card);
   if (note?.code === 'redcap-other-id')
     throw failureFor('option-invalid', 'redcapOtherId', { kept: recordId, wanted: note.args['wanted'] });
   const names = [recordId, ...placeColumns(columns).filter(isRaw), ...variables.map(({ name }) => name)];
   const heads = names.map(variableOf);
   const unfit = heads.findIndex((head, at) => !/^[a-z]/.test(head) || heads.indexOf(head) < at);
-  if (unfit >= 0) throw refuse(phrase('redcapVariable', { column: names[unfit] }));
+  if (unfit >= 0) throw refuse(sentence('failures.redcapVariable', { column: names[unfit] }));
   return `${heads.join(',')}\r\n`;
 }
 
@@ -96,11 +97,12 @@ export function redcapLines(table: DatasetTable, values: readonly number[]) {
     const cells = variables.map((variable) => cellOf(variable, accepted?.[variable.at] ?? null));
     if (cells.every((cell) => cell === '')) return;
     const number = String(sourceRow ?? row + 1);
-    if (id === null) throw refuse(phrase('redcapRowWithoutId', { row: number }));
+    if (id === null) throw refuse(sentence('failures.redcapRowWithoutId', { row: number }));
     const keyOf = (where: readonly string[]): string => [id, ...where].map(csvCell).join(',');
     const place = placeOf(row);
     const ownKey = keyOf(Object.values(place.cells));
-    if (rowsByKey.has(ownKey)) throw refuse(phrase('redcapSameId', { first: rowsByKey.get(ownKey), second: number }));
+    if (rowsByKey.has(ownKey))
+      throw refuse(sentence('failures.redcapSameId', { first: rowsByKey.get(ownKey), second: number }));
     rowsByKey.set(ownKey, number);
     for (const [column, variable] of variables.entries()) {
       const cell = cells[column];

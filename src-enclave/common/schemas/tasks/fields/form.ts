@@ -2,7 +2,7 @@
 // depend on the extractor. Every field can be "not stated", which is null.
 
 import { z } from 'zod';
-import { sharedFailure } from '../../../i18n/shared-failure.ts';
+import { failureFor } from '../../../i18n/failure-messages.ts';
 import { parseUnit } from './units.ts';
 import type { Masking } from '../../datasets/masking.ts';
 import { comparable } from './comparable.ts';
@@ -142,14 +142,14 @@ export function checkedForm(form: Form): Form {
   const names = form.fields.map(({ name }) => comparable(name));
   for (const [place, field] of form.fields.entries()) {
     const { name } = field;
-    if (names.indexOf(comparable(name)) < place) throw sharedFailure('option-invalid', 'fieldTwice', { name });
+    if (names.indexOf(comparable(name)) < place) throw failureFor('option-invalid', 'fieldTwice', { name });
     if (field.type === 'number' && field.unit !== undefined && parseUnit(field.unit) === null)
-      throw sharedFailure('option-invalid', 'fieldUnitUnknown', { name, unit: field.unit });
+      throw failureFor('option-invalid', 'fieldUnitUnknown', { name, unit: field.unit });
     const [issue] =
       fieldSchema.safeParse(field).error?.issues.map(({ path, message }) => `${path.join('.')}: ${message}`) ?? [];
-    if (issue) throw sharedFailure('option-invalid', 'fieldInvalid', { name, issue });
+    if (issue) throw failureFor('option-invalid', 'fieldInvalid', { name, issue });
   }
   if (names.length === 0 || names.length > maxFields)
-    throw sharedFailure('option-invalid', 'formFieldCount', { limit: String(maxFields), fields: String(names.length) });
+    throw failureFor('option-invalid', 'formFieldCount', { limit: String(maxFields), fields: String(names.length) });
   return formSchema.parse(form);
 }

@@ -1,6 +1,6 @@
 // Infers a field from the cells of its column. Messages name the field and never quote a cell.
 
-import { sharedFailure } from '../../../i18n/shared-failure.ts';
+import { failureFor } from '../../../i18n/failure-messages.ts';
 import { datesIn, notationOf, numbersIn, statedCells, yesOrNo } from './cells.ts';
 import { comparable } from './comparable.ts';
 import { unitInLetters, unitOfField } from './field-unit.ts';
@@ -49,7 +49,7 @@ export function inferField(name: string, column: readonly string[], rows: readon
   const cells = statedCells(column);
   const answers = new Set(cells);
   const stated = column.map((cell, at) => ({ ...rows[at], cell: cell.trim() })).filter(({ cell }) => answers.has(cell));
-  if (cells.length === 0) throw sharedFailure('data-invalid', 'fieldAlwaysEmpty', { name });
+  if (cells.length === 0) throw failureFor('data-invalid', 'fieldAlwaysEmpty', { name });
   if (cells.every((cell) => yesOrNo(cell) !== undefined)) return { name, type: 'boolean' };
   const notation = notationOf(cells);
   if (2 * cells.filter((cell) => datesIn(cell, notation).length > 0).length >= cells.length)

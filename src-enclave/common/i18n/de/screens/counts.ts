@@ -1,0 +1,33 @@
+// The German translation of ../../en/screens/counts.ts.
+
+import type { counts as english } from '../../en/screens/counts.ts';
+import type { Translation } from '../../sentence.ts';
+
+export const counts: Translation<typeof english> = {
+  begin: 'Training starten',
+  yours: 'Die Fallzahlen liegen vor. Die Krankenhäuser warten auf Ihre Entscheidung.',
+  testing: 'Das Modell wird mit den Daten dieses Krankenhauses getestet.',
+  validated: 'Das Modell wurde mit den Daten dieses Krankenhauses validiert.',
+  local: 'Lokales Ergebnis',
+  pooledHelp: 'die Vorschau fasst die Krankenhäuser zusammen, der Testdatensatz ist lokal',
+  localHelp: 'nur an den Zeilen dieses Krankenhauses gemessen',
+  localCurve: 'Lokal: nur Zeilen dieses Krankenhauses, über alle Schwellenwerte',
+  validates: 'nur Validierung',
+  invite: {
+    title: 'Ein Krankenhaus zur Validierung einladen',
+    name: 'Name des Krankenhauses',
+    button: 'Zur Validierung einladen',
+  },
+  showsOwn: 'Einzelergebnisse dieses Krankenhauses der Studienleitung zeigen',
+  agreed: 'Sie haben zugestimmt. Zeilen zum Testen: {{rows}}.',
+  seers: 'Server, Studienleitung und Krankenhäuser',
+  sees: 'die Summen der in den Studienbedingungen genannten Zahlen. Differential Privacy schützt diese Summen nicht.',
+  plain: {
+    validates: 'Ihr Krankenhaus testet das Modell nur, mit allen seinen Zeilen. Keine Zeile verlässt diesen Computer.',
+    feasibility:
+      'Vor dem Training werden Ihre Zeilen- und Fallzahlen mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
+    results:
+      'Die Anzahl Ihrer richtigen und falschen Testvorhersagen wird mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
+    both: 'Ihre Zeilen- und Fallzahlen und Ihre Testergebnisse werden mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
+  },
+};

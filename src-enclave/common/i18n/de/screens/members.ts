@@ -1,0 +1,17 @@
+// The German translation of ../../en/screens/members.ts.
+
+import type { members as english } from '../../en/screens/members.ts';
+import type { Translation } from '../../sentence.ts';
+
+export const members: Translation<typeof english> = {
+  title: 'Mitgliedercode',
+  waits: 'Dieses Krankenhaus wartet darauf, dass Sie den Mitgliedercode bestätigen.',
+  compared: 'Jedes der anderen Krankenhäuser hat mir genau diesen Code vorgelesen.',
+  differs:
+    'Bestätigen Sie nicht, wenn ein Code abweicht. Informieren Sie die anderen Krankenhäuser und Ihre Datenschutzbeauftragten.',
+  compareFirst: 'Vergleichen Sie zuerst den Code.',
+  confirm: 'Code bestätigen',
+  trust: 'Stattdessen der Studienleitung vertrauen',
+  trustRisk:
+    'Ohne den Vergleich könnte sich die Studienleitung als die anderen Krankenhäuser ausgeben und den Beitrag dieses Krankenhauses lesen.',
+};
