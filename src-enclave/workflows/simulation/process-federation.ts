@@ -373,9 +373,10 @@ export class ProcessFederation {
     this.#notes.push({ kind: 'warning', code, message: describeOutlier(outlier), note });
   };
 
-  #addStep(hospital: string, step: Of<'step'>): void {
-    this.#eventsOf(step.round, hospital).steps.push({ ...step, restart: this.#restartOf.get(hospital) });
+  #addStep(hospital: string, step: Of<'step'>, isRepeated: boolean): void {
+    const restart = this.#restartOf.get(hospital);
     this.#restartOf.delete(hospital);
+    if (!isRepeated) this.#eventsOf(step.round, hospital).steps.push({ ...step, restart });
   }
 
   /** Reports the hidden states of all hospitals together. Those that have not begun are assumed to have the mean size. */
@@ -388,16 +389,19 @@ export class ProcessFederation {
 
   #onHospitalEvent(hospital: string, event: HospitalEvent): void {
     switch (event.kind) {
-      case 'step': {
-        const { steps } = this.#eventsOf(event.round, hospital);
-        // A process that was killed reports its last step again, so duplicates are dropped.
-        if (event.step > (steps.at(-1)?.step ?? 0)) this.#addStep(hospital, event);
+      case 'step':
+        // A process that was killed reports its last step again.
+        this.#addStep(hospital, event, event.step <= (this.#eventsOf(event.round, hospital).steps.at(-1)?.step ?? 0));
+        break;
+      case 'server-step': {
+        // Every hospital receives the server's steps, so only the first hospital's copy is reported.
+        if (hospital !== this.study.terms.hospitals[0]) break;
+        // A resumed server repeats the steps since its checkpoint. A restart repeats their numbers, with other rates after the first.
+        const isSame = ({ step, learningRate }: Step) => step === event.step && learningRate === event.learningRate;
+        const isRepeated = !this.#restartOf.has(hospital) && this.#eventsOf(event.round, hospital).steps.some(isSame);
+        this.#addStep(hospital, { ...event, kind: 'step' }, isRepeated);
         break;
       }
-      case 'server-step':
-        // Every hospital receives the server's steps, so only the first hospital's copy is reported.
-        if (hospital === this.study.terms.hospitals[0]) this.#addStep(hospital, { ...event, kind: 'step' });
-        break;
       case 'states':
         if (event.doing === 'compute') this.#onStatesComputed(hospital, event);
         if (event.doing !== 'send' || event.done !== event.parts) break;

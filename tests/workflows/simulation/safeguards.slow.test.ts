@@ -9,7 +9,7 @@ import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-e
 import { parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { train } from '../../../src-enclave/workflows/runs/train.ts';
 import { simulateHere } from '../../support/simulate-here.ts';
-import { adapterDigest } from '../../support/cli-runs.ts';
+import { adapterDigest, recordedEvents } from '../../support/cli-runs.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'cloister-safeguards-'));
@@ -43,12 +43,12 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
-async function eventsOf(run: AsyncIterable<RunEvent>, maxSteps = Infinity): Promise<RunEvent[]> {
+async function eventsOf(run: AsyncIterable<RunEvent>, maxSteps = Infinity, setting = 'federated'): Promise<RunEvent[]> {
   const events: RunEvent[] = [];
   let steps = 0;
   for await (const event of run) {
     events.push(event);
-    if (event.kind === 'step' && ++steps === maxSteps) break;
+    if (event.kind === 'step' && event.setting === setting && ++steps === maxSteps) break;
   }
   return events;
 }
@@ -59,6 +59,9 @@ const restartsIn = (events: readonly RunEvent[]): string[] =>
   );
 const lossesIn = (events: readonly RunEvent[], setting: string): number[] =>
   events.flatMap((event) => (event.kind === 'step' && event.setting === setting ? event.loss : []));
+
+const splitStepsOf = (run: string) =>
+  recordedEvents(run).filter(({ kind, setting }) => kind === 'step' && setting === 'federated');
 
 function simulation(out: string) {
   const split = {
@@ -85,10 +88,11 @@ it('restarts the split model and the baseline, and resumes both with the same re
 
   const stopped = join(root, 'stopped');
   await eventsOf(simulation(stopped), 175);
-  await eventsOf(resumed(stopped), 315);
+  await eventsOf(resumed(stopped), 175, 'centralised');
   const rest = lossesIn(await eventsOf(resumed(stopped)), 'centralised');
   expect(rest.length).toBeLessThan(210);
   expect(rest).toEqual(lossesIn(whole, 'centralised').slice(-rest.length));
+  expect(splitStepsOf(stopped)).toEqual(splitStepsOf(join(root, 'whole')));
   expect(adapterDigest(stopped)).toBe(adapterDigest(join(root, 'whole')));
 });
 
@@ -97,5 +101,5 @@ it('does not take the summed loss of many labels for a collapse', async () => {
     { ...flags, task: 'multi-label', label: 'codes', out: join(root, 'codes') },
     machine,
   );
-  expect(restartsIn(await eventsOf(train(options, signal), 105))).toEqual([]);
+  expect(restartsIn(await eventsOf(train(options, signal), 105, 'train'))).toEqual([]);
 });
