@@ -49,15 +49,17 @@ it('runs the methods in turn, continues after a restart, and never pairs differe
   ]);
   expect((await api.comparisons.report({ id, language: 'de' })).html).toMatch(/lang="de".*<svg.*Daten: \S/s);
 
-  // Two methods are repeated. The file changes once the hospitals of the first have read it, which is before its second pause.
+  // Two methods are repeated. The file changes once the hospitals of the first have read it.
   for (const { run } of [...methods.slice(1, 2), ...methods.slice(3)]) await api.runs.remove({ id: run ?? '' });
   expect(await api.comparisons.resume({ id })).toEqual({ id });
   const plain = { id: (await runsOf(id))[0]?.id ?? '' };
   await api.runs.pause(plain);
   await until(['paused', 'finished']);
-  await api.runs.resume(plain);
-  await api.runs.pause(plain);
-  await until(['paused', 'finished']);
+  while ((await runsOf(id))[0]?.roundsDone === 0) {
+    await api.runs.resume(plain);
+    await api.runs.pause(plain);
+    await until(['paused', 'finished']);
+  }
   appendFileSync(path, '\n{"text":"cough since Monday","sign":"cough"}');
   await api.runs.resume(plain);
   await until(['failed', 'finished', 'finished']);
