@@ -59,6 +59,7 @@ export const openersOf: Readonly<Record<string, readonly string[]>> = {
     'data/registry/privacy-account.ts',
   ],
   'checkpoint.ts': ['ml/training/safeguards.ts'],
+  'comparison.ts': ['programs/cli/train/compare-settings.ts'],
   'consent-reading.ts': ['data/registry/consent-sources/kept-consent.ts'],
   'consent-register.ts': ['data/registry/consent/look-up.ts', 'data/registry/consent/plan-change.ts'],
   'coordinator.ts': ['federation/server/study-database.ts', 'migrations/simulation.ts'],
@@ -92,7 +93,12 @@ export const openersOf: Readonly<Record<string, readonly string[]>> = {
   'run-split.ts': ['workflows/runs/evaluation/run-split.ts'],
   'run.ts': ['workflows/runs/folder/run-folder.ts'],
   'simulation.ts': ['workflows/simulation/simulate.ts'],
-  'study-results.ts': ['reports/journal/facts-of-study.ts', 'programs/desktop/papers/paper-service.ts'],
+  'study-folder.ts': ['workflows/runs/study-folder.ts'],
+  'study-results.ts': [
+    'reports/journal/facts-of-study.ts',
+    'programs/desktop/papers/paper-service.ts',
+    'programs/office/office-run.ts',
+  ],
   'terms.ts': ['common/schemas/study/valid-terms.ts'],
   'vault.ts': ['security/storage/vault-database.ts'],
 };

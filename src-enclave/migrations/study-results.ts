@@ -1,17 +1,19 @@
-// Turns the results that a study of any release left at its office or at a hospital into today's form, for the report for a journal.
+// Turns the results that a study of any release left at its office or at a hospital into today's form.
 
 import { canChooseDecoding } from '../common/options/decoding.ts';
 import { withPositiveLabel } from '../common/schemas/results/case-figures.ts';
-import type { Figures } from '../common/schemas/study/counts.ts';
+import { mainCount, type Figures } from '../common/schemas/study/counts.ts';
 import type { OfficeView } from '../common/schemas/study/office.ts';
-import { countForLabel, withOnePositiveLabel } from '../common/schemas/study/positive-label.ts';
+import { countForLabel } from '../common/schemas/study/positive-label.ts';
 import type { StudyProgress } from '../common/schemas/study/study-record.ts';
 
 /** Up to release 0.3.0, each set of counts could have another positive label. All are restated for that of the main result. */
-export const migrateOfficeResults = (view: OfficeView): OfficeView => ({
-  ...view,
-  ...(view.counts && { counts: withOnePositiveLabel(view.counts) }),
-});
+export function migrateOfficeResults(view: OfficeView): OfficeView {
+  if (view.counts === undefined) return view;
+  const main = mainCount(view.counts);
+  const label = (main?.pooled ?? main?.byHospital[0]?.pooled)?.model.finding?.label;
+  return { ...view, counts: view.counts.map((count) => countForLabel(count, label)) };
+}
 
 /** Does the same at a hospital, whose results are restated for the positive label of its own test. */
 export function migrateHospitalResults(progress: StudyProgress): StudyProgress {

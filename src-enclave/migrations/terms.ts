@@ -60,6 +60,7 @@ function isRetired(terms: FormerTerms): boolean {
   const { release, recipe, steps, linear, counts, channel, waitsForPads } = terms;
   if (release !== undefined || isOfSimulation(terms)) return false;
   if (channel === 'pad' && !waitsForPads) return true;
+  if (counts && !counts.hidesSmallCounts) return true;
   if (counts?.given) return !counts.countsUnits;
   if (recipe.tuningPolicy === undefined) return !steps?.linear?.readsStatements;
   if (!supports(recipe.task, 'head-first')) return recipe.tuningPolicy === 3;

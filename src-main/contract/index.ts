@@ -210,7 +210,13 @@ export type { Choices } from '../../src-enclave/common/options/combinations/sett
 export { confirmationCode } from '../../src-enclave/common/schemas/study/key-code.ts';
 export { issuedKeysCaution, membersSentences } from '../../src-enclave/common/schemas/study/members.ts';
 export * from '../../src-enclave/common/schemas/study/training-hours.ts';
-export { stepBytesOf, padUseOf, padWantedCode, type PadUse } from '../../src-enclave/common/schemas/study/pad-use.ts';
+export {
+  belongsTo,
+  stepBytesOf,
+  padUseOf,
+  padWantedCode,
+  type PadUse,
+} from '../../src-enclave/common/schemas/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/common/schemas/study/like-topics.ts';
 export { linearForm, readingOf, askedLayers, maxQuestionLength } from '../../src-enclave/common/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/common/schemas/study/hospital-events.ts';

@@ -20,7 +20,7 @@ const migrated = (recipe: object, others: object) =>
   migrateTerms(formerTermsSchema.parse({ ...plain, ...others, recipe: { ...plain.recipe, ...recipe } }));
 const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
 const extractor = { ...steps, linear: { words: true, maxBytes: 1, readsStatements: true } };
-const validation = { given: { name: 'adapter' }, results: 'pooled', countsUnits: true };
+const validation = { given: { name: 'adapter' }, results: 'pooled', countsUnits: true, hidesSmallCounts: true };
 
 it.each<[string, object, object, boolean]>([
   ['a synchronous classifier of 0.4.0', { tuningPolicy: 3 }, { steps }, true],
@@ -32,6 +32,7 @@ it.each<[string, object, object, boolean]>([
   ['entities of 0.5.0', { task: 'spans', tuningPolicy: 5 }, {}, false],
   ['a linear extractor of 0.5.0', { task: 'fields' }, { steps: extractor }, false],
   ['a validation of 0.5.0', {}, { counts: validation }, false],
+  ['exact small counts', { tuningPolicy: 3 }, { counts: { results: 'pooled' } }, true],
   ['the terms of any simulation', {}, { id: 'simulation', isSimulated: true }, false],
   ['any terms that name their release', {}, { release: '0.6.0' }, false],
 ])('decides whether to retire %s', (_, recipe, others, isRetired) => {

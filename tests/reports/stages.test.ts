@@ -26,10 +26,10 @@ import { wordCountingStudy } from '../support/screens/study-views.ts';
 import { changedTerms, changedPlan } from '../support/federation/changed-terms.ts';
 
 const source = officeSource();
-const { steps, linear } = wordCountingStudy().terms.recipe.federation;
+const { federation } = wordCountingStudy().terms.recipe;
 const terms = changedTerms(source.terms, {
-  steps: { ...steps, restarts: 2 },
-  linear,
+  steps: { ...federation.steps, restarts: 2 },
+  linear: federation.linear,
   aggregation: { rule: 'mean', secure: true },
 });
 const pageOf = (facts: PaperFacts): string => renderHtml(writeManuscript(facts, {}, 'en'));

@@ -35,7 +35,7 @@ export function withoutFolders(text: string, paths: readonly string[] = []): str
     .replaceAll(addressOrPath, (found, address?: string) => address ?? baseNameOf(found));
 }
 
-/** A failure without a sentence, such as one that an earlier release has stored, keeps its whole English message. */
+/** A failure without a sentence keeps its whole English message. */
 export function failureForApp(failure: PlainFailure, paths: readonly string[]): PlainFailure {
   const reduced = (text: string): string => (isWholePath(text) ? baseNameOf(text) : withoutFolders(text, paths));
   const { code } = failure;

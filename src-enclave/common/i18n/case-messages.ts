@@ -196,7 +196,7 @@ export type FindingCurve = {
   readonly mark: { readonly x: number; readonly y: number; readonly label: string } | null;
 };
 
-/** Returns the ROC and precision-recall curves, ready to plot. The list is empty for runs from older versions. */
+/** Returns the ROC and precision-recall curves, ready to plot. The list is empty if the result has no curves. */
 export function curvesOf(finding: CaseFigures, language: ResultLanguage): readonly FindingCurve[] {
   const { curves, cases, others, found, falseAlarms, threshold = 0.5 } = finding;
   if (curves === undefined) return [];

@@ -10,9 +10,9 @@ import {
   type FailureMessage,
   type FailureOptions,
   type Phrase,
+  type PlainFailure,
   type Wording,
 } from '../base/failure.ts';
-import type { FailureRecord } from '../schemas/results/run-record.ts';
 import { catalogues } from './catalogues.ts';
 import type { Catalogue } from './en/index.ts';
 import { sentence, type ArgumentsOf, type KeyIn } from './message.ts';
@@ -109,7 +109,7 @@ function isKnown(part: Wording): boolean {
 }
 
 /** Returns the app's wording of a failure. Returns null if it has no sentence that this version knows, so that `detail` must be shown. */
-export function translatedFailure({ sentence: said }: FailureRecord, language: ResultLanguage): string | null {
+export function translatedFailure({ sentence: said }: PlainFailure, language: ResultLanguage): string | null {
   if (said === undefined || !isKnown(said)) return null;
   return render(language === 'en' ? said : without(englishOnly, said), textsIn(language));
 }

@@ -35,7 +35,7 @@ function keptName(figures: Figures, language: ResultLanguage): string | null {
   return isMixed(figures) ? say.eachFold : say.marked({ model: say.models[keptModelOf(figures.fineTuning)] });
 }
 
-/** Names the model that a run tested. Returns null for the results of earlier releases, which do not record it. */
+/** Names the model that a run tested. Returns null if the result does not record it. */
 function scoredModelName(figures: Figures, language: ResultLanguage): string | null {
   const say = keptWords[language];
   if (figures.fineTuning === undefined) return figures.form && !figures.form.baseline ? say.extractor : null;

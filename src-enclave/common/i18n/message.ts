@@ -30,6 +30,13 @@ type Placeholders = NamesByCode<Catalogue>;
 export type Code = keyof Placeholders;
 export type ArgumentsOf<Of extends Code> = ArgumentsFor<Placeholders[Of], Wording>;
 
+/** The type of a translation: it has the keys of the English section, except those for the terminal, which is always English. */
+export type Translation<Part> = {
+  readonly [Key in keyof Part as Exclude<Key, `${string}_terminal`>]: Part[Key] extends string
+    ? string
+    : Translation<Part[Key]>;
+};
+
 /** A message whose keys the compiler checks against the catalogue. */
 export type Sentence = Phrase & { readonly code: Code };
 

@@ -36,13 +36,6 @@ type Worded<Part> = {
     : Worded<Part[Key]>;
 };
 
-/** The type of a translation: it has the keys of the English section, except those for the terminal, which is always English. */
-export type Translation<Part> = {
-  readonly [Key in keyof Part as Exclude<Key, `${string}_terminal`>]: Part[Key] extends string
-    ? string
-    : Translation<Part[Key]>;
-};
-
 function worded(tree: Tree, language: Language): unknown {
   const entries = Object.entries(tree).map(([key, words]) => {
     const stem = key.replace(/_(?:one|other)$/, '');

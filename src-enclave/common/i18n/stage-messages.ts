@@ -48,7 +48,7 @@ export function ownParts({ stages }: Participation, language: ResultLanguage): r
 export function sayStages(result: ResultModel, language: ResultLanguage): readonly string[] {
   const [say, { participation, isHeadOnly, linear, test, fineTuning, maxRows }] = [stageMessages[language], result];
   if (participation === null) return [];
-  // The results of earlier releases do not say what their steps changed, or which model was kept.
+  // A result need not record what its steps changed, or which model was kept.
   const isEarlier = test !== null && fineTuning === undefined;
   const trained = isHeadOnly ? 'head' : isEarlier ? 'training' : 'tuning';
   const kept = isEarlier && linear && !linear.isFinal ? [say.keptUnknown] : [];

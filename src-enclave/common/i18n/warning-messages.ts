@@ -10,7 +10,7 @@ type Warning = { readonly code: string; readonly note?: CodedNote | undefined };
 
 /**
  * Returns null for a code that this version does not know.
- * @param plan The run's plan. It supplies the numbers of truncated texts, which the warnings of earlier releases lack.
+ * @param plan The run's plan. It supplies the numbers of truncated texts, for a warning without a note.
  */
 export function renderWarning(
   { code, note }: Warning,

@@ -14,7 +14,7 @@ export const modelSummarySchema = z.object({
   /** Absent for an encoder. */
   isGenerative: z.literal(true).optional(),
   parameters: count,
-  /** The number of layers. Null if an older version of Cloister added the model. */
+  /** The number of layers. Null if the model's manifest does not record it. */
   layers: z.int().positive().nullable(),
   /** The storage format of the weights, such as float32, int8 rows or Q4_1. */
   weights: z.string(),

@@ -3,7 +3,7 @@
 import { type Task, classifiesOneText } from '../schemas/tasks/index.ts';
 
 export const generalModel = 'minilm-med';
-/** The default classifier of release 0.3.0, which was taught on short sentences. */
+/** This encoder was taught on short sentences. It is no default, but stored adapters need it. */
 export const clinicalModel = 'minilm-clinical';
 /** This encoder was taught on the statements of clinical notes, and reads a text one statement at a time. */
 export const notesModel = 'minilm-notes';

@@ -28,8 +28,8 @@ export const readingFields = {
   /** Set if a text is read as statements (../notes), each in a window of its own. With `joined-if-short`, a short text is one window. */
   statements: z.enum(['separate', 'joined-if-short']).optional(),
   /**
-   * Set if an entity model has a window head, and ends each entity with its list item or paragraph (ml/tasks/spans). Models of release 0.4.0
-   * and earlier do neither. A change to these rules or to the decoding needs a new value.
+   * Set if an entity model has a window head, and ends each entity with its list item or paragraph (ml/tasks/spans). A model without it
+   * does neither. A change to these rules or to the decoding needs a new value.
    */
   tagger: z.literal('window').optional(),
   /** True if all notes of a patient are joined into one text, which has one label. */

@@ -196,8 +196,7 @@ export class CountSum {
     if (this.#awaited().some((hospital) => !countsAlone(terms, topic, hospital))) return;
     if (!this.hasEnough) return this.close(null);
     const attempt = kept().attempt + 1;
-    const hasNames =
-      topic !== 'feasibility' && terms.counts?.results === 'by-hospital' && terms.counts.hidesSmallCounts;
+    const hasNames = topic !== 'feasibility' && terms.counts?.results === 'by-hospital';
     this.change({ attempt, ...(hasNames && { named: kept().named ?? this.#allowingOwn() }) });
     const context = contextOf(`${termsHash(terms)} ${topic}`, { round: 1, attempt });
     const sizes = { fewest: this.#minHospitals, length: this.#length, usual: null, mostRows: 1 };

@@ -12,7 +12,7 @@ import { decodeTerms, type StudyTerms, type WaitNote } from '../../common/schema
 import type { Presence } from './presence.ts';
 import type { StudyHistory } from './study-history.ts';
 
-/** Returns undefined for a study that an earlier release began. */
+/** Returns undefined for a study whose stages were not recorded from its start. */
 export function stageRecordOf(
   terms: StudyTerms,
   state: CoordinatorState,

@@ -5,7 +5,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import { deltaFor, fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { TrainingNumber, Recipe } from '../../common/schemas/recipe.ts';
-import { hasOffsets, specOf, supports, isGenerative } from '../../common/schemas/tasks/index.ts';
+import { hasOffsets, specOf, supports, generatesText } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { extractorRevision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
@@ -232,8 +232,8 @@ function stageBeforeRounds(recipe: Recipe, federation: FederationOptions, inputs
 
 /** Returns the epochs of one round. With few rows, a generative model gets about as many in all as `train` would give it. */
 function epochsInRounds(recipe: Recipe, rounds: number, { options, data }: Inputs): number {
-  const generates = isGenerative(recipe.task) || recipe.extractor !== undefined;
-  if (!generates || data === null || recipe.privacy || options.given.includes('rounds')) return recipe.epochs;
+  if (!generatesText(recipe) || data === null || recipe.privacy || options.given.includes('rounds'))
+    return recipe.epochs;
   const known = { ...recipe, rows: data.rows, open: openNumbers(options) };
   return Math.round(trainingRecipe({ ...recipe, epochs: rounds * recipe.epochs }, known).epochs / rounds);
 }

@@ -60,7 +60,7 @@ function sumsOfFit({ recipe: { form, labels } }: StudyTerms, linear: LinearTerms
 /** Model selection takes the losses of two earlier models, three blends and a histogram (training/linear/choose-model.ts). */
 const sumsOfChoice = 2 + 3 * maxBlendSums + 1;
 
-/** Returns the limits for new terms, and for terms of earlier releases, which state none. */
+/** Returns the limits for new terms, and for terms that state none. */
 export function responseLimitsOf(terms: StudyTerms): ResponseLimits {
   const linear = summedStageOf(terms);
   // Without a linear stage, a round's adapter is scored, and sometimes the kept one too (training/federated/choose-round.ts).

@@ -84,14 +84,13 @@ export class HospitalCounts {
     const [{ invitation, job }, { model, leakedRows }] = [this.#opened, this.#counted];
     const { terms, hospital } = invitation;
     const rows = { texts: model.test, lossRows: labelledCount(model.test, model.definition.head), leakedRows };
-    const groupsScores = terms.counts?.hidesSmallCounts === true;
-    const rare = rareLabelsOf(groupsScores ? tested?.model : null);
+    const rare = rareLabelsOf(tested?.model);
     // Counts of rare labels and fields are suppressed only if the hospital's counts go into no sum across hospitals. Otherwise they could be
     // derived from the total, so a hospital with a rare label or field sends no figures under its own name.
     const isAlone = countsAlone(terms, this.#topic, hospital);
     const hidden = isAlone ? rare : new Set<number>();
     const counts =
-      tested && testCounts(countedIn(terms), rows, tested, { groupsScores, hidden, hidesRareFields: isAlone });
+      tested && testCounts(countedIn(terms), rows, tested, { groupsScores: true, hidden, hidesRareFields: isAlone });
     const wantsOwn = job.showsOwn === true && !isAlone;
     const obstacle =
       (model.test.length < minOwnRows && `Per-hospital results need at least ${minOwnRows} test rows.`) ||

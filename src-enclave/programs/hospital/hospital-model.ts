@@ -18,7 +18,7 @@ import { decodeTerms, summedStageOf, type InvitationBody, type StudyTerms } from
 import { expectRoom } from '../../workflows/runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../workflows/runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../workflows/runs/run-model.ts';
-import { usualAnswers } from '../../common/schemas/results/generation-metrics.ts';
+import { usualAnswers, type Decoding } from '../../common/schemas/results/generation-metrics.ts';
 import { textsToAnswer, type TextToAnswer } from '../../workflows/runs/evaluation/score-generation.ts';
 import { expectRowSpace, sizesOf } from '../../workflows/runs/plan/row-space.ts';
 import { encodeRows } from '../../workflows/runs/encode-rows.ts';
@@ -47,7 +47,6 @@ import { holdingOfHospital } from '../../workflows/runs/plan/memory-need.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
 import { itemNotes } from '../../ml/tasks/spans/item-notes.ts';
-import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
 import { trainedDecoding } from '../../common/options/decoding.ts';
 import { maskingOfStudy } from '../../common/schemas/study/model-inputs.ts';
 import { otherRedactionNotes } from './other-redaction.ts';
@@ -335,7 +334,7 @@ async function rowsFor(
           ]),
       ...((job.data.data ?? job.data.dataset) === null ? [] : otherRedactionNotes(terms, dataset.masking)),
       ...(hours === null ? [] : [hours]),
-      ...(recipe.from !== undefined && privacy !== undefined ? [earlierAdapterPrivacyWarning] : []),
+      ...(recipe.from !== undefined && (privacy ?? job.privacy) !== undefined ? [earlierAdapterPrivacyWarning] : []),
       ...(kept?.change == null ? [] : [kept.change]),
     ],
   };

@@ -33,7 +33,7 @@ import { padSizesOf, statedRows } from '../../ml/recipe/pad-need.ts';
 import { withExactCounts } from '../../common/schemas/results/result-model.ts';
 import { withDepartures } from '../../common/schemas/study/account/office-account.ts';
 import { invitedDays } from '../../common/schemas/study/invited-days.ts';
-import { withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
+import { migrateOfficeResults } from '../../migrations/study-results.ts';
 
 /**
  * The polling interval is `ofAnswer` times the server's last response time, within these limits. A large study takes longer to describe,
@@ -98,10 +98,9 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   }
 }
 
-/** Removes inexact row counts from the server's view, and completes the results of a server of an earlier release. */
+/** Removes inexact row counts from the server's view, and completes its results. */
 function corrected({ terms }: OfficeFolder, view: OfficeView): OfficeView {
-  const counts = view.counts && { counts: withOnePositiveLabel(view.counts) };
-  return withDepartures(terms, { ...withExactCounts(terms, view), ...counts });
+  return withDepartures(terms, migrateOfficeResults(withExactCounts(terms, view)));
 }
 
 /** Adds to the server's view the validators that were invited later and have not connected to it yet. */

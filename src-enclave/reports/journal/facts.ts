@@ -6,7 +6,7 @@ import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
 import type { Approval, Consent } from '../../common/schemas/datasets/records.ts';
 import type { Reading } from '../../common/options/reading.ts';
 import type { Contender, CountView, Feasibility, Figures } from '../../common/schemas/study/counts.ts';
-import { isGenerative, type Task } from '../../common/schemas/tasks/index.ts';
+import { generatesText, type Task } from '../../common/schemas/tasks/index.ts';
 import type { Aggregation } from '../../common/wire/aggregation-rule.ts';
 import type { Wording } from '../../common/base/failure.ts';
 import { otherLinearStage } from '../../common/i18n/kept-messages.ts';
@@ -129,8 +129,7 @@ export type PaperFacts = {
   readonly version: string;
 };
 
-export const hasGenerativeModel = ({ task, reading }: PaperFacts): boolean =>
-  isGenerative(task) || reading.extractor !== undefined;
+export const hasGenerativeModel = ({ task, reading }: PaperFacts): boolean => generatesText({ task, ...reading });
 
 /** True if responses were generated for the evaluation, rather than only the perplexity being measured. */
 export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean =>

@@ -34,7 +34,7 @@ export const ownerSchema = z.object({ termsHash: z.hex().length(64), hospital: z
 export type Owner = z.infer<typeof ownerSchema>;
 
 export const bookSchema = z.object({
-  /** Schema 2 has an owner and a sealed server's side. Release 0.4.0 refuses it. */
+  /** Schema 2 has an owner and a sealed server's side. */
   schema: z.literal([1, 2]),
   /** The book's ID, which is the same on both sides. */
   id: z.string().regex(/^[0-9a-f]{32}$/),

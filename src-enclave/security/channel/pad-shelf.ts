@@ -6,8 +6,9 @@ import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { ChannelError } from './errors.ts';
-import { bookFile, PadBook, readBook, readPadBookStatus, type Book, type Owner, type PadStatus } from './pad-book.ts';
+import { bookFile, PadBook, readBook, readPadBookStatus, type Owner, type PadStatus } from './pad-book.ts';
 import { usableBytes } from './pad-marks.ts';
+import { belongsTo } from '../../common/schemas/study/pad-use.ts';
 
 /** The name of the shelf beside an invitation, beside a server's file, and in the data folder. */
 export const shelfName = 'pads';
@@ -20,9 +21,6 @@ export function shelfBeside(path: string): string | null {
 }
 
 export type ShelvedBook = PadStatus & { readonly folder: string };
-
-export const belongsTo = ({ owner }: Pick<Book, 'owner'>, { termsHash, hospital }: Owner): boolean =>
-  owner?.termsHash === termsHash && owner.hospital === hospital;
 
 /** Returns the folders on a shelf whose metadata names this owner. */
 export async function foldersOnShelf(shelf: string, owner: Owner): Promise<readonly string[]> {

@@ -98,14 +98,7 @@ export function localTuning(context: RunContext, { name, title, stream, numbers,
       ...localSafeguards(recipe, inputs, { session, evaluator, signal, onHeartbeat }),
       state,
       attempt: (options, afterStep) =>
-        context.train(
-          { name: attemptName(name, state), isRound: false },
-          train,
-          options,
-          { initial },
-          toEvent,
-          afterStep,
-        ),
+        context.train({ name: attemptName(name, state) }, train, options, { initial }, toEvent, afterStep),
       onRestart: (message) => context.emit({ kind: 'status', message: `${title}: ${message}` }),
     });
     return parameters;

@@ -61,13 +61,9 @@ type Options = SimulateOptions | TrainOptions;
 /** Awaited wherever a run may pause, with everything so far journalled. It resolves when the run should continue. */
 export type PausePoint = () => Promise<void>;
 
-/**
- * One training within a run. `name` identifies it in the journal. If `isRound` is true, it is not paused midway. `session` defaults to the
- * run's own session.
- */
+/** One training within a run. `name` identifies it in the journal. `session` defaults to the run's own session. */
 type RunTraining = {
   readonly name: string;
-  readonly isRound: boolean;
   readonly session?: ModelSession;
   /** Returns the privacy budget used after `steps` DP-SGD steps. Absent if the training does not use differential privacy. */
   readonly privacySpentAfter?: ((steps: number) => PrivacySpend) | undefined;
@@ -309,7 +305,7 @@ export class RunContext {
     const from = progress?.party === training.name ? { snapshot: progress.snapshot } : start;
     const trainer = new Trainer(training.session ?? this.prepared.session, texts, options, from);
     if (this.state.earlyStopping.shouldStop) return trainer;
-    const each = training.isRound ? trainer.steps : Math.ceil(trainer.steps / budgetInstalments);
+    const each = Math.ceil(trainer.steps / budgetInstalments);
     const learningAfter = (done: number): PrivacySpend | null =>
       training.privacySpentAfter?.(Math.min(trainer.steps, (Math.floor(done / each) + 1) * each)) ?? null;
     // Charge the privacy budget in advance, so that steps begun before a crash are accounted for.
@@ -317,7 +313,7 @@ export class RunContext {
     const write = async (snapshot: TrainerSnapshot, next: Next): Promise<void> => {
       this.state.progress = { party: training.name, snapshot };
       await this.journal();
-      if (next !== 'stop' && !training.isRound) await this.pausePoint();
+      if (next !== 'stop') await this.pausePoint();
     };
     const [record, permit] = [this.record.bind(this), this.permit.bind(this)];
     const warnOfFallback = this.#warnOfFallback.bind(this);

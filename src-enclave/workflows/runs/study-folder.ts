@@ -23,7 +23,7 @@ import {
   studyAcceleratorSchema,
   studyDatasetSchema,
 } from '../../common/schemas/study/study-record.ts';
-import { eventsOfFolder } from '../../security/storage/study-events.ts';
+import { isAdmittedLater } from '../../migrations/study-folder.ts';
 
 const files = { invitation: 'invitation.cloister-study', agreement: 'agreement.json', left: 'left.json' } as const;
 
@@ -74,8 +74,8 @@ export function studyFolder(dataRoot: string, id: string): string {
 }
 
 /**
- * Returns the id of the folder that this computer uses for an invitation. The terms hash is appended if another study has the same title,
- * and earlier releases of the app always appended it.
+ * Returns the id of the folder that this computer uses for an invitation. The terms hash is appended if another study has the same title.
+ * A folder that exists keeps its id.
  */
 export async function studyIdOf(dataRoot: string, { invitation, termsHash }: CheckedInvitation): Promise<string> {
   const short = `${invitation.terms.id}-${invitation.hospital}`;
@@ -84,12 +84,7 @@ export async function studyIdOf(dataRoot: string, { invitation, termsHash }: Che
   const hasLong = existsSync(studyFolder(dataRoot, long));
   if (ofShort !== termsHash) return hasLong || ofShort !== null ? long : short;
   if (!hasLong) return short;
-  // Earlier releases made two folders if both programs were used. The server knows the device key of the one that it admitted last.
-  const admittedAtMs = async (id: string): Promise<number> =>
-    (await eventsOfFolder(studyFolder(dataRoot, id))).findLast(({ event }) =>
-      ['announced', 'members', 'count'].includes(event.kind),
-    )?.atMs ?? 0;
-  return (await admittedAtMs(long)) > (await admittedAtMs(short)) ? long : short;
+  return (await isAdmittedLater(studyFolder(dataRoot, long), studyFolder(dataRoot, short))) ? long : short;
 }
 
 export class StudyFolder {

@@ -70,7 +70,7 @@ async function* trainToEnd(
     options: asked,
     attempt: (options, afterStep) =>
       context.train(
-        { name: attemptName(name, state), isRound: false, privacySpentAfter, session },
+        { name: attemptName(name, state), privacySpentAfter, session },
         texts,
         options,
         { initial: start },

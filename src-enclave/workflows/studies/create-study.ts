@@ -20,7 +20,7 @@ import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../../common/base/new-folder.ts';
 import { beginFrom } from '../runs/plan/earlier-adapter.ts';
 import { chooseReading } from '../runs/plan/choose-reading.ts';
-import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
 import { withPooling } from '../runs/choose-pooling.ts';
 import { prefersMeanPooling } from '../../ml/model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
@@ -66,8 +66,7 @@ export async function resolveStudyRecipe(
   asked: Omit<RecipeOptions, 'reading'> & Pick<Recipe, 'form'>,
 ): Promise<Resolved> {
   const { task, classes } = asked;
-  if (!isGenerative(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
-    throw failureFor('option-invalid', 'studyLabelsNeeded');
+  if (classes.length < specOf(task).target.minLabels) throw failureFor('option-invalid', 'studyLabelsNeeded');
   if (classes.length > maxLabels)
     throw failureFor('option-invalid', 'studyLabelsTooMany', {
       limit: String(maxLabels),

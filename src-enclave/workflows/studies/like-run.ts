@@ -118,7 +118,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(descriptionsOf(run.plan)) }),
     };
     const { readsMean } = options;
-    // Older versions reject terms that name a pooling, so the default one is left out.
+    // A study's terms name only a pooling that is not the model's default.
     const pooling = options.pooling === defaultPooling(checkpoint, readsMean) ? null : options.pooling;
     return {
       ...run,

@@ -1,7 +1,7 @@
 // Chooses the pad book for a study. A book that was issued for this hospital and study is chosen without asking.
 
 import { useEffect, type ReactElement } from 'react';
-import type { PadBookRecord, StudyView } from '../../../src-main/contract/index.ts';
+import { belongsTo, type PadBookRecord, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
 import { Select } from '../../components/select.tsx';
@@ -23,8 +23,7 @@ export function PadPick({ study, value, onChange }: PadPickProps): ReactElement 
   useEffect(() => {
     void pads.check();
   }, []);
-  const fits = ({ owner }: PadBookRecord): boolean =>
-    owner === undefined || (owner.termsHash === study.termsHash && owner.hospital === study.hospital);
+  const fits = (book: PadBookRecord): boolean => book.owner === undefined || belongsTo(book, study);
   const usable = (books ?? [])
     .filter(fits)
     .filter(({ id, state }) => id === value || state === 'ready' || state === 'low');

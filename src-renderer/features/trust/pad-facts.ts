@@ -1,6 +1,6 @@
 // Pure functions that derive what the Trust page shows about a pad book from its record.
 
-import type { PadBookRecord, StudyView } from '../../../src-main/contract/index.ts';
+import { belongsTo, type PadBookRecord, type StudyView } from '../../../src-main/contract/index.ts';
 import type { MeterProps } from '../../components/meter.tsx';
 import type { NoteTone } from '../../components/note.tsx';
 import type { TagTone } from '../../components/tag.tsx';
@@ -14,9 +14,7 @@ export function padName({ id }: Pick<PadBookRecord, 'id'>): string {
 /** Returns the book that a hospital agreed with, and the others that were issued to it for the same study, oldest first. */
 export function booksOfStudy(books: readonly PadBookRecord[], { agreement, termsHash, hospital }: StudyView) {
   return books
-    .filter(
-      ({ id, owner }) => id === agreement?.padBook || (owner?.termsHash === termsHash && owner.hospital === hospital),
-    )
+    .filter((book) => book.id === agreement?.padBook || belongsTo(book, { termsHash, hospital }))
     .toSorted((one, other) => one.createdAt.localeCompare(other.createdAt));
 }
 

@@ -117,14 +117,14 @@ it.each([
   ['an argument of another shape', { code: 'failures.fileEmpty', args: { name: { text: 'a' } } }],
   ['an oversized sentence', { code: 'failures.fileEmpty', args: { name: 'a'.repeat(20_000) } }],
   ['a sentence that is nested too deeply', nested(100)],
-])('a stored record with %s opens, and has no translation', (_, sentence) => {
-  const record = stored({ code: 'data-empty', detail: 'It is empty.', sentence });
+])('a stored record with %s opens, and has no translation', (_, said) => {
+  const record = stored({ code: 'data-empty', detail: 'It is empty.', sentence: said });
   expect(record.detail).toBe('It is empty.');
   expect(translatedFailure(record, 'de')).toBeNull();
 });
 
 it('gives the remedy to a failure that an earlier release stored without it', () => {
-  const sentence = { code: 'failures.limitTooHigh', args: { limit: 512 } };
-  const record = stored({ code: 'option-invalid', detail: 'This model can read at most 512 tokens.', sentence });
+  const said = { code: 'failures.limitTooHigh', args: { limit: 512 } };
+  const record = stored({ code: 'option-invalid', detail: 'This model can read at most 512 tokens.', sentence: said });
   expect(translatedFailure(record, 'en')).toContain('“Maximum text length (tokens)”');
 });

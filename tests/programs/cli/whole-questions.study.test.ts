@@ -36,8 +36,8 @@ let folder = '';
 const data = (file: string) => `--data ${file} --task generation --text letter --answer summary --threads 1`.split(' ');
 const briefly = '--model tiny --epochs 1 --split 60/20/20'.split(' ');
 function planOf(run: string) {
-  const { recipe, data } = planSchema.parse(JSON.parse(readFileSync(join(folder, run, 'plan.json'), 'utf8')));
-  return { ...recipe, ...data };
+  const plan = planSchema.parse(JSON.parse(readFileSync(join(folder, run, 'plan.json'), 'utf8')));
+  return { ...plan.recipe, ...plan.data };
 }
 
 function writeLetters(file: string, sentences: number): void {

@@ -3,6 +3,7 @@ import { openHospitalModel } from '../../../src-enclave/programs/hospital/hospit
 import { makeStudyOnDisk } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { changedTerms } from '../../support/federation/changed-terms.ts';
+import { earlierAdapterPrivacyWarning } from '../../../src-enclave/workflows/runs/plan/run-warnings.ts';
 
 it.each([
   ['a real hospital', 8, null],
@@ -17,4 +18,16 @@ it.each([
   );
   onTestFinished(model.close);
   expect(model.heldOut).toHaveLength(count);
+});
+
+it('warns a hospital with an ε of its own that it does not cover the earlier adapter', async () => {
+  const study = await makeStudyOnDisk(temporaryFolder());
+  const job = study.job('ash', study.invite('ash', 'ws://127.0.0.1:1'));
+  const model = await openHospitalModel(
+    changedTerms(study.terms, { recipe: { from: 'earlier 0a1b' } }),
+    { ...job, hospital: 'ash', privacy: { epsilon: 3, delta: 1e-5 } },
+    { openData: () => Promise.reject(new Error('no dataset is registered')) },
+  );
+  onTestFinished(model.close);
+  expect(model.notes).toContain(earlierAdapterPrivacyWarning);
 });

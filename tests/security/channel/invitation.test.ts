@@ -70,6 +70,7 @@ describe('terms', () => {
     ['with a hospital twice', { hospitals: ['ash', 'ash'] }, /cloister study/],
     ['with a minimum that cannot be reached', { minimumHospitals: 3 }, /cloister study/],
     ['with something that this version does not know', { extra: 1 }, /Update Cloister/],
+    ['with exact small counts', { counts: { results: 'pooled' } }, /cloister study/],
     ['of a newer form', { schema: 3 }, /Update Cloister/],
   ])('%s are refused', (_, change, advice) => {
     expect(() => readTerms(Buffer.from(JSON.stringify({ ...terms, ...change })))).toThrow(

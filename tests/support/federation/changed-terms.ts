@@ -44,7 +44,8 @@ export function changedTerms({ stepping: given, ...terms }: StudyTerms, change: 
   const recipe = changedRecipe(terms.recipe, change);
   const { leastRows = minRowsPerHospital, rates = {}, startSeconds, savings } = steps ?? given ?? {};
   const stepping = { leastRows, rates, ...(startSeconds && { startSeconds }), ...(savings && { savings }) };
-  return { ...terms, ...(recipe.federation.steps && { stepping }), ...fields, recipe };
+  const counts = fields.counts && { counts: { hidesSmallCounts: true as const, ...fields.counts } };
+  return { ...terms, ...(recipe.federation.steps && { stepping }), ...fields, ...counts, recipe };
 }
 
 /** @param ofSimulation Applies only if the run has hospitals. */

@@ -1,7 +1,7 @@
 // Assembles the German error messages. ../failure-messages.ts builds failures from them.
 
 import type { failures as english } from '../en/failures.ts';
-import type { Translation } from '../sentence.ts';
+import type { Translation } from '../message.ts';
 import { acceleratorFailures } from './accelerator-failures.ts';
 import { adapterFailures } from './adapter-failures.ts';
 import { backupFailures } from './backup-failures.ts';

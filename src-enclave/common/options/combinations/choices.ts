@@ -14,7 +14,7 @@ export const secureAggregation = { ...defaultAggregation, secure: true } as cons
 export const simulatesSecurely = ({ method, hospitals }: Pick<SimulationChoice, 'method' | 'hospitals'>): boolean =>
   method.kind !== 'split' && method.isMasked === true && hospitals >= minHospitalsInSum;
 
-/** True for a shielded choice that an earlier release stored. It keeps training in rounds, as `--method shielded` does. */
+/** True for a stored shielded choice that does not say whether it uses secure aggregation. It keeps training in rounds, as `--method shielded` does. */
 export const isShieldedInRounds = (method: SimulationChoice['method']): boolean =>
   method.kind === 'shielded' && method.isMasked === undefined;
 

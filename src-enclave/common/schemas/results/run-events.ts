@@ -126,10 +126,10 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     hospitals: z.int(),
     loss: z.number(),
     seconds: z.number(),
-    /** The traffic of all hospitals, including the distribution of the aggregated adapter. Absent in runs from older versions. */
+    /** The traffic of all hospitals, including the distribution of the aggregated adapter. Absent if it was not recorded. */
     bytesUp: z.int().nonnegative().optional(),
     bytesDown: z.int().nonnegative().optional(),
-    /** The traffic of each hospital. Absent in runs from older versions. */
+    /** The traffic of each hospital. Absent if it was not recorded. */
     exchange: z.array(exchangedSchema).optional(),
   }),
   /**

@@ -35,16 +35,15 @@ export const countTermsSchema = z.strictObject({
   given: z.strictObject({ name: z.string().min(1).max(400), isMasked: z.literal(true).optional() }).optional(),
   /**
    * True if hospitals apply disclosure control before they send anything: they round small counts, replace scores by group means, and check
-   * that results shown by name expose no other hospital. Absent in terms from earlier releases, under which hospitals send exact counts and
-   * the histogram bin of every score.
+   * that results shown by name expose no other hospital. Only a retired study can lack it: its stored sums hold exact counts, and the
+   * histogram bin of every score.
    */
   hidesSmallCounts: z.literal(true).optional(),
   /**
-   * True if hospitals leave out test rows that overlap with their training rows, and add the sums of federation/counts/unit-counts.ts. Absent
-   * up to release 0.3.0.
+   * True if hospitals leave out test rows that overlap with their training rows, and add the sums of federation/counts/unit-counts.ts.
    */
   countsUnits: z.literal(true).optional(),
-  /** True if hospitals add the sums of federation/counts/trivial-counts.ts, for a model that generates responses. Absent up to release 0.4.0. */
+  /** True if hospitals add the sums of federation/counts/trivial-counts.ts, for a model that generates responses. */
   trivialResponses: z.literal(true).optional(),
 });
 export type CountTerms = z.infer<typeof countTermsSchema>;
@@ -88,8 +87,7 @@ export function countsAlone(terms: Terms, topic: CountTopic, hospital: string): 
 
 /** Returns the minimum number of test rows that a hospital needs in order to contribute to the results. */
 export function minTestRows(terms: Terms, topic: CountTopic, hospital: string): number {
-  if (countsAlone(terms, topic, hospital)) return minOwnRows;
-  return terms.counts?.hidesSmallCounts ? minShownCount : 1;
+  return countsAlone(terms, topic, hospital) ? minOwnRows : minShownCount;
 }
 
 type Chosen = {

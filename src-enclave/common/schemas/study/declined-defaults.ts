@@ -1,5 +1,5 @@
 // Works out which of the defaults a study does without, although its kind of training and server allow them. It reads only the terms, so
-// it also describes a study of an earlier release.
+// it also describes a study that was created under other defaults.
 
 import { sentence, type Sentence } from '../../i18n/sentence.ts';
 import type { StudyDefault } from '../../options/study-defaults.ts';

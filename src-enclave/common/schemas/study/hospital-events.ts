@@ -28,7 +28,7 @@ import { warningCodeSchema } from '../results/warning-code.ts';
 const wholeFailureSchema = failureSchema.extend({ detail: z.string() });
 
 const round = z.int().positive();
-/** The hospital's part in the server's stage record. Flower and the servers of earlier releases send none. */
+/** The hospital's part in the server's stage record. Absent on Flower, and in a study without such a record. */
 const participation = participationSchema.optional();
 
 export const serverProofSchema = z.object({
@@ -102,7 +102,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     kind: z.literal('evaluation'),
     round,
     isShared: z.boolean(),
-    /** The part of the split that was evaluated. Events from older versions do not include it. */
+    /** The part of the split that was evaluated. Absent if it was not recorded. */
     split: z.enum(['validation', 'test']).default('validation'),
     ...metricsWithConfusion,
   }),
@@ -162,7 +162,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
 export type HospitalEvent = z.infer<typeof hospitalEventSchema>;
 export type WorkEvent = Extract<HospitalEvent, { kind: 'working' }>;
 
-/** An event with its time. Events from older versions were stored without a time. */
+/** An event with its time. The time is 0 if it was not recorded. */
 export const timedEventSchema = z.object({ event: hospitalEventSchema, atMs: z.number() });
 export type TimedEvent = z.infer<typeof timedEventSchema>;
 

@@ -104,7 +104,7 @@ export const officeViewSchema = z.object({
   trouble: z.object({ code: z.string(), since: time }).nullable(),
   hospitals: z.array(officeHospitalSchema),
   completed: z.array(officeRoundSchema),
-  /** The stages that ran, and their contributors. Absent if an earlier release began the study. */
+  /** The stages that ran, and their contributors. Absent if they were not recorded from the start. */
   record: stageRecordSchema.optional(),
   /** The outcome of fine-tuning, once training has ended with a model. */
   fineTuning: fineTuningSchema.optional(),

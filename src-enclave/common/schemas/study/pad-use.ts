@@ -41,3 +41,9 @@ export function padUseOf(stored: StudyTerms): PadUse {
   if (terms.mode === 'steps') return { bytes: stepBytesOf(terms).up + overheadBytes(terms), each: 'step' };
   return { bytes: terms.adapterBytes + overheadBytes(terms), each: 'round' };
 }
+
+type Owner = { readonly termsHash: string; readonly hospital: string };
+
+/** True if a pad book was issued to this hospital for these terms. */
+export const belongsTo = ({ owner }: { readonly owner?: Owner | undefined }, { termsHash, hospital }: Owner): boolean =>
+  owner?.termsHash === termsHash && owner.hospital === hospital;

@@ -3,7 +3,7 @@
 
 import { withPositiveLabel } from '../results/case-figures.ts';
 import { affirmativeLabel } from '../results/decision.ts';
-import { mainCount, otherContenders, type CountView, type Figures, type Pooled } from './counts.ts';
+import { otherContenders, type CountView, type Figures, type Pooled } from './counts.ts';
 
 const negativeWords =
   /^(?:(?:0|0\.0|n|no|none|false|neg|negative?|absent|others?|normal|healthy|control|nein|falsch|keine?|andere|sonstige)$|(?:no|not|non|without|keine?|nicht|ohne)[\s_-])/i;
@@ -38,11 +38,4 @@ export function countForLabel(count: CountView, label: string | undefined): Coun
     ...(count.pooled && { pooled: pooledFor(count.pooled, label) }),
     byHospital: count.byHospital.map(({ hospital, pooled }) => ({ hospital, pooled: pooledFor(pooled, label) })),
   };
-}
-
-/** States all results for the positive label of the main one. Servers up to release 0.3.0 chose a label for each set of counts. */
-export function withOnePositiveLabel(counts: readonly CountView[]): CountView[] {
-  const main = mainCount(counts);
-  const label = (main?.pooled ?? main?.byHospital[0]?.pooled)?.model.finding?.label;
-  return counts.map((count) => countForLabel(count, label));
 }

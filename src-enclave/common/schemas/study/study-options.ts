@@ -172,7 +172,7 @@ function deadlineOf({ deadlineSeconds, deadlineFactor, mode }: DecodedTerms): st
   return deadlineFactor === undefined ? String(deadlineSeconds) : undefined;
 }
 
-/** Returns the options from which these terms would be created again, whichever release wrote them. */
+/** Returns the options from which these terms would be created again. */
 export function optionsOfTerms(stored: StudyTerms): OptionValues {
   const terms = decodeTerms(stored);
   const { recipe, mode, model, counts, privacy, isSecure, unattested } = terms;

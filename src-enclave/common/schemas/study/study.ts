@@ -87,7 +87,7 @@ export const claimSchema = z.strictObject({
   validates: z.literal(true).optional(),
   /** The device's public key and its signature over the report data, 96 bytes in total. */
   device: base64Of(96),
-  /** A random id chosen when the process starts. Two ids that are live at once indicate two computers. Earlier versions omit it. */
+  /** A random id chosen when the process starts. Two ids that are live at once indicate two computers. */
   process: base64Of(16),
   /** The attestation evidence of the hospital's machine if the terms require it, in the same format as a server's. */
   machine: z.string().optional(),

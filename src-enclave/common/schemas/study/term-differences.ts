@@ -7,11 +7,18 @@ import { termRows, type TermRow } from './term-rows.ts';
 
 const ownFields = new Set([
   // These are new in every study, or say how it was stored.
-  ...['id', 'title', 'unattested.serverKey', 'release', 'signedAs', 'isRetired'],
+  'id',
+  'title',
+  'unattested.serverKey',
+  'release',
+  'signedAs',
+  'isRetired',
   // These are computed from the others with a rounding that depends on the computer.
-  ...['initialAdapter', 'recipe.dpSgd.sharedDirection'],
+  'initialAdapter',
+  'recipe.dpSgd.sharedDirection',
   // These only record how other fields were chosen.
-  ...['recipe.headFirst', 'recipe.rateFactor'],
+  'recipe.headFirst',
+  'recipe.rateFactor',
 ]);
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>

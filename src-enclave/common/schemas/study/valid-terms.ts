@@ -31,6 +31,10 @@ const rules: readonly Rule[] = [
     ({ recipe, split }) => (scheduleOfSplit(split) ?? recipe).epochs === recipe.epochs,
     'the schedule of split training must have the epochs of the recipe',
   ],
+  [
+    ({ counts, isRetired }) => counts === undefined || (counts.hidesSmallCounts ?? isRetired) === true,
+    'hospitals send counts only with disclosure control',
+  ],
   [({ mode, restarts }) => mode === 'steps' || restarts === 0, 'only synchronous training can restart'],
   [
     ({ flower, mode, channel, aggregation, isSecure }) =>

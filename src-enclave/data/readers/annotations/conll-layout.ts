@@ -54,9 +54,9 @@ export function conllLayout(lines: readonly string[]): ConllLayout | Phrase {
   const widths = new Map<number, number>();
   for (const { length } of all.flat()) widths.set(length, (widths.get(length) ?? 0) + 1);
   const [width = 0] = [...widths].toSorted((a, b) => b[1] - a[1] || b[0] - a[0])[0] ?? [];
-  const sentences = all.map((sentence) => sentence.filter(({ length }) => length === width));
+  const sentences = all.map((tokens) => tokens.filter(({ length }) => length === width));
   const rows = sentences.flat();
-  const pairs = sentences.flatMap((sentence) => sentence.slice(1).map((row, at) => [sentence[at] ?? [], row] as const));
+  const pairs = sentences.flatMap((tokens) => tokens.slice(1).map((row, at) => [tokens[at] ?? [], row] as const));
   const isMost = <Item>(items: readonly Item[], holds: (item: Item) => boolean, share = 0.8): boolean =>
     items.filter(holds).length > items.length * share;
   const columns = Array.from({ length: Math.min(width, 64) }, (_, column) => column);

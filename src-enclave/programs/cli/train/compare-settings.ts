@@ -21,6 +21,7 @@ import { flagOf } from '../../../common/options/option.ts';
 import { asRunFailure } from '../../../workflows/runs/folder/run-folder.ts';
 import type { GivenFlags } from '../invocation.ts';
 import { optionalText } from '../read-flags.ts';
+import { migrateComparisonSettings } from '../../../migrations/comparison.ts';
 
 const settingsFile = 'comparison.json';
 /** These flags may name files. They are stored as absolute paths, so that the comparison can be resumed from any folder. */
@@ -44,16 +45,6 @@ const withAbsolutePaths = (flags: GivenFlags): GivenFlags =>
     }),
   );
 
-/** Returns the flags that keep the defaults of a comparison of release 0.5.0 in the methods that it has not started yet. */
-function formerFederation(saved: GivenFlags): GivenFlags {
-  if ('withoutPerson' in saved) return {};
-  const isPrivate = saved['epsilon'] !== undefined;
-  return {
-    ...(isPrivate && { together: 'rounds' }),
-    secureAggregation: isPrivate && saved['together'] === 'steps',
-  };
-}
-
 /** Returns the flags, which for a resumed comparison are its stored ones. @throws Failure run-exists, run-missing, option-invalid. */
 export async function settingsOf(typed: GivenFlags, folder: string | null, isResumed: boolean): Promise<GivenFlags> {
   const given = withAbsolutePaths(typed);
@@ -71,12 +62,7 @@ export async function settingsOf(typed: GivenFlags, folder: string | null, isRes
   if (changed !== undefined) throw failureFor('option-invalid', 'comparisonDiffers', { flag: flagOf(changed) });
   // The name of the dataset without a version stands for the version that the comparison began with.
   const isPinned = given['dataset'] !== undefined && optionalText(saved, 'dataset')?.split('@')[0] === given['dataset'];
-  // A comparison of release 0.5.0 lacks these two settings, and keeps the split and the texts that it began with.
-  const earlier = saved['data'] !== undefined && {
-    withoutPerson: saved['person'] === undefined,
-    keepIdentifiers: saved['maskIdentifiers'] !== true,
-  };
-  return { ...earlier, ...formerFederation(saved), ...saved, ...given, ...(isPinned && { dataset: saved['dataset'] }) };
+  return { ...migrateComparisonSettings(saved), ...given, ...(isPinned && { dataset: saved['dataset'] }) };
 }
 
 export async function saveSettings(folder: string, settings: GivenFlags): Promise<void> {

@@ -22,7 +22,7 @@ async function finalAdapter(dataRoot: string, study: string): Promise<StudyAdapt
     if (last === undefined) continue;
     const folder = ['', 'SIMULATED-'].map((mark) => join(results, `${mark}round-${last.round}`)).find(existsSync);
     if (folder === undefined) continue;
-    // Up to release 0.5.0, neither the terms nor the office's copy recorded the redaction.
+    // If the terms do not state the redaction, the office's copy does not record it either.
     const terms = readTerms(await readFile(join(office, studyFiles.terms)));
     return { folder, isRedacted: terms.redactsInputs === undefined };
   }

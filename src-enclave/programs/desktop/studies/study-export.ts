@@ -19,7 +19,7 @@ import { studyFolder } from '../../../workflows/runs/study-folder.ts';
 type Source = { readonly study: StudyRecord; readonly adapter: string; readonly dataRoot: string };
 
 /**
- * Rebuilds the training history of an adapter saved by an earlier release, from the study's terms. Returns undefined if the study only
+ * Rebuilds the training history of an adapter without a provenance record, from the study's terms. Returns undefined if the study only
  * validated an external adapter, because the terms do not say how that was trained.
  */
 async function lineageFromTerms({ study, dataRoot }: Source): Promise<Lineage | undefined> {

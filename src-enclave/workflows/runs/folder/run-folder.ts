@@ -213,7 +213,7 @@ export class RunFolder {
 /** A finished run is read without a key, so its entry keeps only what the run's outputs also hold, and refers to no other files. */
 function finishedState({ shared, ...state }: RunState): RunState {
   const hasReferences = shared !== null && referencesIn(withReferences(shared.adapter)).size > 0;
-  return { ...state, shared: hasReferences ? null : shared, progress: null, coordinator: null, best: null, folds: [] };
+  return { ...state, shared: hasReferences ? null : shared, progress: null, best: null, folds: [] };
 }
 
 function changed(path: string, what: Phrase): Failure {

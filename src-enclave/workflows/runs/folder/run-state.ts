@@ -37,8 +37,6 @@ export type RunState = SafeguardState & {
   decision: Decision | null;
   /** The shared adapter after `round` rounds. Null until the shared adapter has been evaluated for the first time. */
   shared: { readonly round: number; readonly adapter: NamedTensors } | null;
-  /** Nothing reads this. It goes when `finishedState` in run-folder.ts no longer sets it. */
-  coordinator?: null;
   /** The round that has been aggregated but whose shared adapter has not been evaluated yet. Null if there is none. */
   unfollowedRound: number | null;
   /** The server's evaluation of that round, if it replaces the run's own. */
@@ -49,7 +47,7 @@ export type RunState = SafeguardState & {
     readonly model: Float32Array;
     readonly words: Float32Array;
     readonly linear?: Float32Array | undefined;
-    /** The thresholds [3, classes] that were subtracted from these logits. Absent up to release 0.3.0. */
+    /** The thresholds [3, classes] that were subtracted from these logits. Absent if they were not recorded. */
     readonly thresholds?: Float32Array | undefined;
   }[];
   /** True once the result has been written and nothing is left to do. */

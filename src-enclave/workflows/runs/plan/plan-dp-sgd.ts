@@ -106,7 +106,7 @@ export function accountingParty(
   { privacy, data }: RunPlan,
   name: string,
 ): Pick<PrivacySpend, 'party' | 'sharesPeople'> {
-  // Earlier releases assigned rows, not people, to virtual hospitals.
+  // Without `splitsByHash`, rows instead of people were assigned to the virtual hospitals.
   return { party: name, sharesPeople: privacy?.isByPerson === true && data.splitsByHash === undefined };
 }
 

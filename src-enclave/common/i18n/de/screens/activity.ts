@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/activity.ts.
 
 import type { activity as english } from '../../en/screens/activity.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const activity: Translation<typeof english> = {
   title: 'Aktivität',

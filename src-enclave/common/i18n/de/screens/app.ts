@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/app.ts.
 
 import type { app as english } from '../../en/screens/app.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const app: Translation<typeof english> = {
   search: {

@@ -2,7 +2,7 @@
 
 import { catalogues } from '../../catalogues.ts';
 import type { common as english } from '../../en/screens/common.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const common: Translation<typeof english> = {
   appName: 'Cloister',

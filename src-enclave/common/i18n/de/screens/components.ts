@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/components.ts.
 
 import type { components as english } from '../../en/screens/components.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const components: Translation<typeof english> = {
   verdict: {

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/counts.ts.
 
 import type { counts as english } from '../../en/screens/counts.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const counts: Translation<typeof english> = {
   begin: 'Training starten',

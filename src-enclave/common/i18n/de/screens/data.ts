@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/data.ts.
 
 import type { data as english } from '../../en/screens/data.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 import { catalogues } from '../../catalogues.ts';
 
 export const data: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/errors.ts.
 
 import type { errors as english } from '../../en/screens/errors.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const errors: Translation<typeof english> = {
   internal: {

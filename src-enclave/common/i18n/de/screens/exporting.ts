@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/exporting.ts.
 
 import type { exporting as english } from '../../en/screens/exporting.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const exporting: Translation<typeof english> = {
   title: 'Exportformat wählen',

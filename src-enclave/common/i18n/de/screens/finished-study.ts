@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/finished-study.ts.
 
 import type { finishedStudy as english } from '../../en/screens/finished-study.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const finishedStudy: Translation<typeof english> = {
   chart: 'Diagramm der wichtigsten Kennzahlen der Tabelle mit ihren Konfidenzintervallen',

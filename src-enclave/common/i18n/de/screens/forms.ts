@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/forms.ts.
 
 import type { forms as english } from '../../en/screens/forms.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const forms: Translation<typeof english> = {
   fields: 'Felder des Formulars',

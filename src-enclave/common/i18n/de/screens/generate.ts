@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/generate.ts.
 
 import type { generate as english } from '../../en/screens/generate.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const generate: Translation<typeof english> = {
   needsModel: 'Sie brauchen ein generatives Modell',

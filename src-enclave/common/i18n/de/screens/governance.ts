@@ -2,7 +2,7 @@
 
 import { catalogues } from '../../catalogues.ts';
 import type { governance as english } from '../../en/screens/governance.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const governance: Translation<typeof english> = {
   classes: {

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/help.ts.
 
 import type { help as english } from '../../en/screens/help.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const help: Translation<typeof english> = {
   title: 'Hilfe',

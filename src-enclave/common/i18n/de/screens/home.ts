@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/home.ts.
 
 import type { home as english } from '../../en/screens/home.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const home: Translation<typeof english> = {
   welcome: {

@@ -2,7 +2,7 @@
 
 import { catalogues } from '../../catalogues.ts';
 import type { importing as english } from '../../en/screens/importing.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const importing: Translation<typeof english> = {
   overline: 'Neuer Datensatz',

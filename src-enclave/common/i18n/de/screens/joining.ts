@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/joining.ts.
 
 import type { joining as english } from '../../en/screens/joining.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const joining: Translation<typeof english> = {
   changePad: 'Daten oder Schlüsselbuch ändern …',

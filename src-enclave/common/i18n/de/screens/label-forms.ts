@@ -1,7 +1,7 @@
 // The German questions about the form of labels, in the import wizard and when joining a study.
 
 import type { labelForms as english } from '../../en/screens/label-forms.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const labelForms: Translation<typeof english> = {
   values: {

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/labelling.ts.
 
 import type { labelling as english } from '../../en/screens/labelling.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const labelling: Translation<typeof english> = {
   source: {

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/labels.ts.
 
 import type { labels as english } from '../../en/screens/labels.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const labels: Translation<typeof english> = {
   open: 'Tabelle öffnen',

@@ -1,7 +1,7 @@
 // The German texts of the live view of simulations and studies.
 
 import type { live as english } from '../../en/screens/live.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const live: Translation<typeof english> = {
   title: 'Krankenhäuser und Server',

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/members.ts.
 
 import type { members as english } from '../../en/screens/members.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const members: Translation<typeof english> = {
   title: 'Mitgliedercode',

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/method.ts.
 
 import type { method as english } from '../../en/screens/method.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const method: Translation<typeof english> = {
   title: 'Verfahren',

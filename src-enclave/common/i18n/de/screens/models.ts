@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/models.ts.
 
 import type { models as english } from '../../en/screens/models.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const models: Translation<typeof english> = {
   add: 'Modell hinzufügen …',

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/new-study.ts.
 
 import type { newStudy as english } from '../../en/screens/new-study.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const newStudy: Translation<typeof english> = {
   open: 'Studie anlegen …',

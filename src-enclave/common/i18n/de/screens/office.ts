@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/office.ts.
 
 import type { office as english } from '../../en/screens/office.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const office: Translation<typeof english> = {
   list: {

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/paper.ts.
 
 import type { paper as english } from '../../en/screens/paper.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const paper: Translation<typeof english> = {
   open: 'Bericht',

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/patient-decisions.ts.
 
 import type { decisions as english } from '../../en/screens/patient-decisions.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const decisions: Translation<typeof english> = {
   decision: 'Entscheidung',

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/privacy.ts.
 
 import type { privacy as english } from '../../en/screens/privacy.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const privacy: Translation<typeof english> = {
   choice: {

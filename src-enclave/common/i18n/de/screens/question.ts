@@ -1,7 +1,7 @@
 // The German texts of a question's page.
 
 import type { question as english } from '../../en/screens/question.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const question: Translation<typeof english> = {
   list: 'Fragestellungen',

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/removed-offices.ts.
 
 import type { removedOffices as english } from '../../en/screens/removed-offices.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const removedOffices: Translation<typeof english> = {
   title: '{{title}} aus der Liste entfernen?',

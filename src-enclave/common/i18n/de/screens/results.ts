@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/results.ts.
 
 import type { results as english } from '../../en/screens/results.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const results: Translation<typeof english> = {
   wrong: {

@@ -1,7 +1,7 @@
 // The German texts of the review view, and of questions that share their letters.
 
 import type { review as english } from '../../en/screens/review.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const review: Translation<typeof english> = {
   sample: {

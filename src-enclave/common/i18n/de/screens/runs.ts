@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/runs.ts.
 
 import type { runs as english } from '../../en/screens/runs.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const runs: Translation<typeof english> = {
   title: 'Läufe',

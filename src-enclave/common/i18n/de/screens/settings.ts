@@ -2,7 +2,7 @@
 
 import { catalogues } from '../../catalogues.ts';
 import type { settings as english } from '../../en/screens/settings.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const settings: Translation<typeof english> = {
   help: 'Die Einstellungen gelten für diesen Benutzer auf diesem Computer. Änderungen werden sofort gespeichert.',

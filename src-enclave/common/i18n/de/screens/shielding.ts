@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/shielding.ts.
 
 import type { shielding as english } from '../../en/screens/shielding.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const shielding: Translation<typeof english> = {
   methodHelp:

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/studies.ts.
 
 import type { studies as english } from '../../en/screens/studies.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 import { members } from './members.ts';
 import { swapped } from './swapped.ts';
 import { unattested } from './unattested.ts';

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/swapped.ts.
 
 import type { swapped as english } from '../../en/screens/swapped.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const swapped: Translation<typeof english> = {
   correct: {

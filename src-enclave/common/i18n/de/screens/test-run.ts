@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/test-run.ts.
 
 import type { trial as english } from '../../en/screens/test-run.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const trial: Translation<typeof english> = {
   own: {

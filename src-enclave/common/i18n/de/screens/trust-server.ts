@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/trust-server.ts.
 
 import type { server as english } from '../../en/screens/trust-server.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const server: Translation<typeof english> = {
   headline: 'Es ist kein Studienserver eingerichtet. Eine Simulation startet ihren eigenen auf diesem Computer.',

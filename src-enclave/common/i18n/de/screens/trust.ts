@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/trust.ts.
 
 import type { trust as english } from '../../en/screens/trust.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 import { server } from './trust-server.ts';
 import { catalogues } from '../../catalogues.ts';
 

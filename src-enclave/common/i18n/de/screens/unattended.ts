@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/unattended.ts.
 
 import type { unattended as english } from '../../en/screens/unattended.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const unattended: Translation<typeof english> = {
   hours: {

@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/unattested.ts.
 
 import type { unattested as english } from '../../en/screens/unattested.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const unattested: Translation<typeof english> = {
   unattested: {

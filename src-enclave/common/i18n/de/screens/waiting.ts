@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/waiting.ts.
 
 import type { waiting as english } from '../../en/screens/waiting.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const waiting: Translation<typeof english> = {
   title: 'Wartet auf Sie',

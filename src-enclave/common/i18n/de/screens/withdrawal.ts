@@ -1,7 +1,7 @@
 // The German translation of ../../en/screens/withdrawal.ts.
 
 import type { withdrawal as english } from '../../en/screens/withdrawal.ts';
-import type { Translation } from '../../sentence.ts';
+import type { Translation } from '../../message.ts';
 
 export const withdrawal: Translation<typeof english> = {
   title: 'Einwilligung und Widerruf',

@@ -74,7 +74,7 @@ export type OfficeStep =
 export type HospitalStep = 'invited' | 'resume' | 'unlock' | 'compare' | 'failed';
 
 export type RowsInModel = {
-  /** The server's record of the latest published model. Null if there is no model, or an earlier release began the study. */
+  /** The server's record of the latest published model. Null if there is no model, or the study has no stage record. */
   readonly participation: Participation | null;
   /** This hospital's part in that model. Null for a study office. */
   readonly own: { readonly isInLinearStage: boolean; readonly steps: number; readonly rounds: number } | null;

@@ -12,7 +12,7 @@ function openUseOf(terms: StudyTerms, progress: StudyProgress, ending: Ending | 
   const { participation, standing, sent = [] } = progress;
   const recorded = participation?.round ?? 0;
   if (ending !== null && ending.round <= recorded) return null;
-  // A study that an earlier release began has no record, and its server then sends no `openUse` either.
+  // The server of a study without a stage record sends no `openUse` either.
   if (standing?.openUse !== undefined) return standing.openUse;
   const { mode } = decodeTerms(terms);
   // The server of a split study trains every round on the hidden states that it has.
