@@ -19,6 +19,7 @@ function unrecordedOptions(stored: StoredOptions): StoredOptions {
     readerVersion: 'patientLevel' in stored ? 2 : 1,
     headFirst: false,
     keepsPeople: false,
+    partitionsPeople: false,
     hasFileDefaults: false,
     patientLevel: false,
     question: null,

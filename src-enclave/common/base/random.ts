@@ -30,7 +30,7 @@ export type Random = {
 };
 
 /**
- * Creates the random stream for a seed and labels, as in `createRandom(plan.recipe.seed, 'batches', hospital, epoch)`. Different labels give
+ * Creates the random stream for a seed and labels, as in `createRandom(plan.seed, 'batches', hospital, epoch)`. Different labels give
  * independent streams, and `1` and `'1'` count as different labels.
  */
 export function createRandom(seed: number, ...labels: readonly (string | number)[]): Random {

@@ -93,6 +93,8 @@ type ResolvedTrainingOptions = {
   readonly headFirst: boolean;
   /** True if a person's rows are either all trained on or all left out. */
   readonly keepsPeople: boolean;
+  /** True if all training rows of a person go to one virtual hospital. */
+  readonly partitionsPeople: boolean;
   /** False for a run that began before a file's patient column was recognised, and its texts were redacted, by default. */
   readonly hasFileDefaults?: boolean;
   readonly readerVersion?: ReaderVersion;
@@ -193,6 +195,7 @@ export function resolveRunOptions(
     headFirst: !hasRates && choices.from === null,
     readerVersion: currentReaderVersion,
     keepsPeople: true,
+    partitionsPeople: true,
     hasFileDefaults: true,
     maskStyle: 'words' as const,
     masksOwnIdentifiers: true,

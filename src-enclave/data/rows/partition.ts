@@ -59,12 +59,35 @@ export function partitionDirichlet(
   });
 }
 
+/**
+ * Returns each hospital's rows. All rows of a person go to one hospital, because a person at two hospitals would count twice towards the
+ * minimum number of people behind a word or a count. A person is placed by the rarest label of all their rows.
+ * @param alpha Null for a stratified partition.
+ * @throws Failure too-many-hospitals.
+ */
+export function partitionPeople(
+  rows: readonly (RowTarget & { readonly person?: string | undefined })[],
+  hospitals: number,
+  alpha: number | null,
+  random: Random,
+): number[][] {
+  const people = [...Map.groupBy(rows.entries(), ([index, { person }]) => person ?? index).values()];
+  if (people.length < Math.min(hospitals, rows.length))
+    throw failureFor('too-many-hospitals', 'peopleTooFew', { people: String(people.length), hospitals });
+  const labels = rarestLabels(people.map((own) => own.flatMap(([, row]) => labelsOfRow(row))));
+  const minPeople = Math.min(8, Math.max(1, Math.floor(people.length / (4 * hospitals))));
+  const parts =
+    alpha === null
+      ? partitionIid(labels, hospitals, random)
+      : partitionDirichlet(labels, hospitals, alpha, random, minPeople);
+  return parts.map((part) => ascending(part.flatMap((person) => people[person] ?? []).map(([index]) => index)));
+}
+
 export const labelsOfRow = ({ label, annotations = [] }: RowTarget): readonly number[] =>
   label === null ? [...new Set(annotations.map((one) => one.label))] : [label];
 
-/** Returns the label by which each row is partitioned: its rarest one if it has several, or null if it has none. */
-export function rarestLabels(rows: readonly RowTarget[]): readonly (number | null)[] {
-  const all = rows.map(labelsOfRow);
+/** Returns the label by which each person is placed: the rarest one if there are several, or null if there is none. */
+function rarestLabels(all: readonly (readonly number[])[]): readonly (number | null)[] {
   const counts: number[] = [];
   for (const labels of all) for (const label of labels) counts[label] = (counts[label] ?? 0) + 1;
   return all.map((labels) => labels.toSorted((a, b) => (counts[a] ?? 0) - (counts[b] ?? 0))[0] ?? null);

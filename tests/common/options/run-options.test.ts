@@ -129,6 +129,7 @@ describe('defaults', () => {
       words: true,
       readerVersion: 4,
       keepsPeople: true,
+      partitionsPeople: true,
       maskStyle: 'words',
       masksOwnIdentifiers: true,
       out: null,

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
-import { partitionDirichlet, partitionIid } from '../../../src-enclave/data/rows/partition.ts';
+import { partitionDirichlet, partitionIid, partitionPeople } from '../../../src-enclave/data/rows/partition.ts';
 
 const indicesBelow = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 const covered = (parts: readonly (readonly number[])[]): number[] => parts.flat().sort((left, right) => left - right);
@@ -83,5 +83,29 @@ describe('partitionDirichlet', () => {
         2,
       ),
     ).toThrow(failure);
+  });
+});
+
+describe.each([null, 0.5])('a partition of people with alpha %s', (alpha) => {
+  const rows = indicesBelow(120).map((row) => ({ label: row % 3, person: `p${row % 40}` }));
+  const partition = (some: Parameters<typeof partitionPeople>[0]) => partitionPeople(some, 4, alpha, createRandom(1));
+
+  it('gives all rows of a person to one hospital', () => {
+    const parts = partition(rows);
+    expect(covered(parts)).toEqual(indicesBelow(120));
+    expect(parts.flatMap((part) => [...new Set(part.map((row) => row % 40))])).toHaveLength(40);
+  });
+
+  it('equals that of the rows if everybody has one row', () => {
+    const labels = rows.map(({ label }) => label);
+    expect(partition(labels.map((label, row) => ({ label, person: `p${row}` })))).toEqual(
+      alpha === null
+        ? partitionIid(labels, 4, createRandom(1))
+        : partitionDirichlet(labels, 4, alpha, createRandom(1), 7),
+    );
+  });
+
+  it('is refused if there are fewer people than hospitals', () => {
+    expect(() => partition(rows.filter((_, row) => row % 40 < 3))).toThrow(/3 people could not be divided among 4/);
   });
 });

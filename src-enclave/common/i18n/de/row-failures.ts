@@ -26,7 +26,7 @@ export const rowFailures = {
   idInUse: 'sie schon anders verwendet wird',
   idTooLong: 'sie in Zeile {{row}} mehr als {{limit}} Zeichen hat',
   peopleTooFew:
-    'Mit Differential Privacy gehört jede Person zu genau einem Krankenhaus, und {{people}} Personen ließen sich nicht auf {{hospitals}} Krankenhäuser verteilen. Wählen Sie weniger Krankenhäuser oder mehr Daten.',
+    'Jede Person gehört zu genau einem Krankenhaus, und {{people}} Personen ließen sich nicht auf {{hospitals}} Krankenhäuser verteilen. Wählen Sie weniger Krankenhäuser oder mehr Daten.',
   foreignLabels:
     '{{name}} hat Labels, die diese Studie nicht verwendet: {{foreign}}. Die Labels der Studie sind: {{labels}}. Ordnen Sie Ihre Labels denen der Studie zu, oder wählen Sie die richtige Spalte.',
   labelListedTwice: 'Die Liste der Labels enthält einen Eintrag doppelt. Nennen Sie jedes Label einmal.',

@@ -28,9 +28,7 @@ export const rowFailures = {
   idInUse: 'it has another use',
   idTooLong: 'it has more than {{limit}} characters in row {{row}}',
   peopleTooFew:
-    'With differential privacy, each person belongs to one hospital, and {{people}} people could not be divided among {{hospitals}} hospitals. Use fewer hospitals or more data.',
-  peopleTooFew_terminal:
-    'With --epsilon, each person belongs to one hospital, and {{people}} people could not be divided among {{hospitals}} hospitals. Use fewer hospitals or more data.',
+    'Each person belongs to one hospital, and {{people}} people could not be divided among {{hospitals}} hospitals. Use fewer hospitals or more data.',
   foreignLabels:
     "{{name}} has labels that this study does not use: {{foreign}}. The study's labels are: {{labels}}. Map your labels to the study's, or choose the correct column.",
   foreignLabels_terminal:

@@ -71,7 +71,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   if (saved['isOfFormerSample'] === true && options.data !== null && !options.given.includes('split'))
     kept['split'] = { kind: 'file', path: splitBeside(options.data) };
   if (options.resume.kind !== 'again') return { options: { run: newRunId(path), ...options, ...kept }, resumed: path };
-  const { run: _run, again: _again, comparedOn: _comparedOn, ...same } = kept;
+  const { run: _run, again: _again, comparedOn: _comparedOn, partitionsPeople: _partition, ...same } = kept;
   // When a run is repeated after a withdrawal, `--from` names the retrained version of its starting adapter and overrides the saved path.
   const parent = options.from === null ? {} : { from: options.from };
   // The stored batch size and rates of a retired recipe are final, and today's must not adapt them a second time.

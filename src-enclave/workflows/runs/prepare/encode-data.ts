@@ -6,7 +6,7 @@ import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { SimulateOptions } from '../../../common/options/run-options.ts';
 import { partitionByHash } from '../../../data/rows/by-hash.ts';
 import { DatasetLeakage } from '../../../data/rows/leakage/dataset-leakage.ts';
-import { labelsOfRow, partitionDirichlet, partitionIid, rarestLabels } from '../../../data/rows/partition.ts';
+import { labelsOfRow, partitionPeople } from '../../../data/rows/partition.ts';
 import type { TaskDataset } from '../../../data/rows/task-data.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { reasoningLeftOut } from '../../../ml/tasks/generation/prompt-notes.ts';
@@ -25,11 +25,8 @@ function partitionRows(options: SimulateOptions, dataset: TaskDataset): readonly
   if (fixed?.length === hospitals) return fixed;
   const alpha = partition.kind === 'dirichlet' ? partition.alpha : null;
   if (options.splitsByHash) return partitionByHash(dataset.examples.train, { hospitals, alpha, seed });
-  const labels = rarestLabels(dataset.examples.train);
-  const random = createRandom(seed, 'partition');
-  if (alpha === null) return partitionIid(labels, hospitals, random);
-  const minRows = Math.min(8, Math.max(1, Math.floor(labels.length / (4 * hospitals))));
-  return partitionDirichlet(labels, hospitals, alpha, random, minRows);
+  const rows = dataset.examples.train.map((row) => (options.partitionsPeople ? row : { ...row, person: undefined }));
+  return partitionPeople(rows, hospitals, alpha, createRandom(seed, 'partition'));
 }
 
 function virtualHospitals(options: SimulateOptions, dataset: TaskDataset, train: readonly EncodedText[]) {
