@@ -37,13 +37,13 @@ afterAll(() => removeFolder(folder));
 
 beforeEach(() => {
   // oxlint-disable-next-line typescript/unbound-method -- It is called with the session that its replacement was called on.
-  const { predict } = ModelSession.prototype;
-  const spy = vi.spyOn(ModelSession.prototype, 'predict').mockImplementation(async function (
-    this: ModelSession,
-    ...given
-  ) {
-    const predicted = await predict.apply(this, given);
-    return { ...predicted, rowLosses: predicted.rowLosses.map((loss) => 10 - loss) };
+  const { predictor } = ModelSession.prototype;
+  const spy = vi.spyOn(ModelSession.prototype, 'predictor').mockImplementation(function (this: ModelSession, ...given) {
+    const predict = predictor.apply(this, given);
+    return async (texts, batchSize) => {
+      const predicted = await predict(texts, batchSize);
+      return { ...predicted, rowLosses: predicted.rowLosses.map((loss) => 10 - loss) };
+    };
   });
   return () => spy.mockRestore();
 });

@@ -42,7 +42,7 @@ export async function openSite() {
   };
   const succeeds = async (...command: string[]) => {
     const end = await cloister(...command);
-    expect(end.last).toMatchObject({ kind: 'result' });
+    expect(end.last, end.text).toMatchObject({ kind: 'result' });
     return end;
   };
   const read = (...names: string[]): string => readFileSync(at(...names), 'utf8');

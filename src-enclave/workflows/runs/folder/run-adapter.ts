@@ -56,6 +56,7 @@ export async function saveRunAdapter(
   const facts = {
     ...plan.recipe,
     masking: plan.data.masking,
+    splitsByHash: plan.data.splitsByHash,
     lineage,
     decoding,
     modelSha256: plan.model.sha256,
