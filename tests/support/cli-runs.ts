@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runEventSchema, type RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { withCurrentPlan } from '../../src-enclave/migrations/run-events.ts';
 
 export function sha256(file: string): string {
   return createHash('sha256').update(readFileSync(file)).digest('hex');
@@ -38,5 +39,5 @@ export function withoutTimings(event: RunEvent): Readonly<Record<string, unknown
 /** All events of metrics.jsonl, without timings. */
 export function recordedEvents(runFolder: string): readonly Readonly<Record<string, unknown>>[] {
   const lines = readFileSync(join(runFolder, 'metrics.jsonl'), 'utf8').trimEnd().split('\n');
-  return lines.map((line) => withoutTimings(runEventSchema.parse(JSON.parse(line))));
+  return lines.map((line) => withoutTimings(runEventSchema.parse(withCurrentPlan(JSON.parse(line)))));
 }

@@ -76,7 +76,8 @@ it.each(cases)('%s reads the planned rows, and reports them', async (line) => {
   expect(surplus).toBeGreaterThanOrEqual(0);
   // Each synchronous round is rounded up to a whole step.
   expect(surplus).toBeLessThan(mode === 'steps' ? (plan.recipe.federation?.rounds ?? 1) * plan.recipe.batch : 1);
-  expect(new Set(read).size).toBe(plan.data.train);
+  // The hospitals of a comparison encode their own rows, and its baselines encode them again.
+  expect(new Set(read).size).toBe(plan.data.train * (plan.federation?.compare ? 2 : 1));
 });
 
 it.each([0, 4])('reports that a very small hospital was read more often (task %i)', async (task) => {

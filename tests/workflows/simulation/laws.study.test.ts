@@ -85,7 +85,11 @@ describe('evaluate', () => {
 describe('the events of a run with --json', () => {
   it('begin with the plan and end with a result whose metrics are between 0 and 1', () => {
     const result = resultOf(end);
-    expect(end.events[0]).toMatchObject({ kind: 'started', resumed: false, plan: { command: 'simulate', seed: 1 } });
+    expect(end.events[0]).toMatchObject({
+      kind: 'started',
+      resumed: false,
+      plan: { command: 'simulate', recipe: { seed: 1 } },
+    });
     expect(result).toMatchObject({ command: 'simulate', task: 'pair', out: 'one' });
     expect(result.seconds).toBeGreaterThan(0);
     for (const metrics of [result.federated, result.localOnly, result.centralised])
