@@ -55,7 +55,8 @@ describe('the progress lines of join', () => {
 });
 
 it('reports gradients for a round whose linear stage was abandoned and replaced by steps', () => {
-  const steps = { leastRows: 4, passes: 3, fitted: [], rates: {}, linear: { words: true, maxBytes: 1 } };
+  const head = { steps: 2, rate: 0.1, penalty: 0.1, tensors: ['weight', 'bias'] };
+  const steps = { leastRows: 4, passes: 3, fitted: [], rates: {}, head, linear: { words: true, maxBytes: 1 } };
   const terms = sampleTerms({ steps });
   expect(describeSentSteps(terms, [], 1)).toMatch(/linear stage/);
   expect(describeSentSteps(terms, [step(1)], 1)).toBe('Round 1: sent gradients.');
