@@ -124,7 +124,7 @@ it('fails if a hospital crashes after every start, although it reports its statu
     wasKilled: () => starts.length < 100,
     startHospital(name, { onEvent }) {
       starts.push(name);
-      onEvent({ kind: 'status', message: 'Reading the rows.' });
+      onEvent({ kind: 'status', message: 'Reading the rows.' }, Date.now());
       return { ended: Promise.reject(new Error('The hospital crashed.')), stop: () => {} };
     },
   };

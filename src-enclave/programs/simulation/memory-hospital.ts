@@ -4,6 +4,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import type { AskLender } from '../../ml/engine/remote/remote-executor.ts';
 import { unlessCancelled } from '../../ml/engine/unless-cancelled.ts';
 import type { MemoryServer } from '../../workflows/simulation/memory-server.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { VirtualHospital } from '../../workflows/simulation/placement.ts';
 import { grantedKey, type DataQuestions } from '../hospital/data-questions.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
@@ -56,7 +57,7 @@ const lenderOf =
 export async function runInMemory(
   { job, turns, data, grantKey, compute, onDisclosed, onEvent, onBytes, openData }: MemoryHospital,
   server: MemoryServer,
-  onNews: VirtualHospital['onEvent'],
+  onNews: (event: HospitalEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const startedAtMs = Date.now();
@@ -78,7 +79,7 @@ export async function runInMemory(
       },
       log: async (disclosures) => onDisclosed(disclosures),
       emit: (event, atMs) => {
-        onEvent(event);
+        onEvent(event, atMs);
         if (atMs > startedAtMs) onNews(event);
       },
     });

@@ -18,7 +18,8 @@ export type VirtualHospital = {
   readonly grantKey: GrantKey;
   readonly compute: RemoteEngine['answer'];
   readonly onDisclosed: (disclosures: readonly LoggedDisclosure[]) => void;
-  readonly onEvent: (event: HospitalEvent) => void;
+  /** An event that the hospital replays from its journal has its original time. */
+  readonly onEvent: (event: HospitalEvent, atMs: number) => void;
   readonly onBytes: (up: number, down: number) => void;
 };
 

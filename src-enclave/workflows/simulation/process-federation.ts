@@ -107,6 +107,8 @@ export class ProcessFederation {
   readonly #computedStates = new Map<string, Of<'states'>>();
   readonly #haveSentStates = new Set<string>();
   readonly #finished = new Set<string>();
+  /** The hospitals that have replayed their journals, which each does at its start. */
+  readonly #haveReplayed = new Set<string>();
   #restarting: Promise<void> = Promise.resolve();
   #keepers: readonly Promise<void>[] = [];
   #fault: unknown = null;
@@ -203,7 +205,8 @@ export class ProcessFederation {
 
   /**
    * Emits the events of synchronous training step by step. Not every hospital is asked in every step, but a step begins only when all that
-   * were asked have answered the previous one. An event of a later step therefore shows that this step is complete.
+   * were asked have answered the previous one. An event of a later step therefore shows that this step is complete, except
+   * for a hospital that has yet to replay it after a resume.
    */
   async *#ofSteps(round: number, already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
     const { hospitals } = this.study.terms;
@@ -220,7 +223,10 @@ export class ProcessFederation {
         (head.event?.step ?? Infinity) < (least.event?.step ?? Infinity) ? head : least,
       );
       const isComplete = heads.some(({ newest }) => newest > (next.event?.step ?? Infinity));
-      if (!isComplete && heads.some(({ isOpen }) => isOpen)) await this.#waitForEvent();
+      const isAwaited = heads.some(
+        ({ hospital, isOpen }) => isOpen && !(isComplete && this.#haveReplayed.has(hospital)),
+      );
+      if (isAwaited) await this.#waitForEvent();
       else if (next.event === undefined) break;
       else {
         places.set(next.hospital, (places.get(next.hospital) ?? 0) + 1);
@@ -324,6 +330,7 @@ export class ProcessFederation {
   /** Runs a hospital and restarts it whenever it is killed or needs a new pad book. Any other failure ends the run. */
   async #keepRunning(hospital: string): Promise<void> {
     const job = this.study.job(hospital, simulatedServer);
+    const startedAtMs = Date.now();
     let vainStarts = 0;
     await this.study.pads?.issue(hospital);
     while (!this.#finished.has(hospital) && !this.#isOver) {
@@ -335,7 +342,8 @@ export class ProcessFederation {
         grantKey: async (publicKey) => grantJson(publicKey, this.study.folderKey),
         compute: engine.answer,
         onDisclosed: (disclosures) => this.protections.disclosed(disclosures),
-        onEvent: (event) => {
+        onEvent: (event, atMs) => {
+          if (atMs >= startedAtMs) this.#haveReplayed.add(hospital);
           if (event.kind === 'finished') this.#finished.add(hospital);
           if (event.kind === 'verified') this.protections.verifiers.add(hospital);
           if (progressEvents.has(event.kind)) vainStarts = 0;

@@ -87,7 +87,7 @@ describe('partitionDirichlet', () => {
 });
 
 describe.each([null, 0.5])('a partition of people with alpha %s', (alpha) => {
-  const rows = indicesBelow(120).map((row) => ({ label: row % 3, person: `p${row % 40}` }));
+  const rows = indicesBelow(120).map((row) => ({ label: row % 3, answer: null, person: `p${row % 40}` }));
   const partition = (some: Parameters<typeof partitionPeople>[0]) => partitionPeople(some, 4, alpha, createRandom(1));
 
   it('gives all rows of a person to one hospital', () => {
@@ -98,7 +98,7 @@ describe.each([null, 0.5])('a partition of people with alpha %s', (alpha) => {
 
   it('equals that of the rows if everybody has one row', () => {
     const labels = rows.map(({ label }) => label);
-    expect(partition(labels.map((label, row) => ({ label, person: `p${row}` })))).toEqual(
+    expect(partition(labels.map((label, row) => ({ label, answer: null, person: `p${row}` })))).toEqual(
       alpha === null
         ? partitionIid(labels, 4, createRandom(1))
         : partitionDirichlet(labels, 4, alpha, createRandom(1), 7),

@@ -28,6 +28,20 @@ class WithIdleHospital extends MemoryPlacement {
   }
 }
 
+/** The second hospital is first heard after its fifth step, like one that replays its journal late after a resume. */
+class WithLateHospital extends MemoryPlacement {
+  override startHospital(name: string, hospital: VirtualHospital) {
+    const held: Parameters<VirtualHospital['onEvent']>[] = [];
+    let isHeard = name !== 'hospital-2';
+    const onEvent: VirtualHospital['onEvent'] = (event, atMs) => {
+      held.push([event, atMs]);
+      isHeard ||= event.kind === 'step' && event.step >= 5;
+      if (isHeard) for (const told of held.splice(0)) hospital.onEvent(...told);
+    };
+    return super.startHospital(name, { ...hospital, onEvent });
+  }
+}
+
 /** @param unchecked Options that bypass the flags, because a rate that the user sets is never lowered. */
 async function simulation(line: string, unchecked: Partial<SimulateOptions> = {}, Placement = MemoryPlacement) {
   const folder = temporaryFolder();
@@ -53,6 +67,13 @@ it('warns once of a restart of synchronous training, before its next step', asyn
   const { recorded } = await simulation('--hospitals 2 --together steps --batch 8 --epochs 36', tooFast);
   const restarts = recorded.flatMap(({ code }, at) => (code === 'begun-again' ? at : []));
   expect(restarts.map((at) => [recorded[at - 1]?.['step'], recorded[at + 1]?.['step']])).toEqual([[100, 101]]);
+});
+
+it('reports synchronous steps in order, although one hospital is heard late', async () => {
+  const line = '--hospitals 2 --together steps --batch 8 --epochs 3 --learning-rate 0.002';
+  const { recorded } = await simulation(line, {}, WithLateHospital);
+  const steps = recorded.filter(({ kind }) => kind === 'step').map(({ step }) => step);
+  expect(steps.slice(0, 6)).toEqual([1, 1, 2, 2, 3, 3]);
 });
 
 it('shows the progress of the hidden states of all hospitals, without storing it', async () => {
