@@ -376,3 +376,10 @@ describe('findMain', () => {
     expect(findMain(viewRun(events))).toMatchObject({ verdict: 'measured', figure: '96.2%' });
   });
 });
+
+it('names the adapter that the run started from', () => {
+  const plan = planIn(trainEvents());
+  const continued = { ...plan, adapter: { ...plan.adapter, from: 'one (0123456789ab)' } };
+  const events = trainEvents().map((event) => (event.kind === 'started' ? { ...event, plan: continued } : event));
+  expect(renderReport(events)).toMatch(/Initial adapter<\/dt>\s*<dd>one \(0123456789ab\)</u);
+});

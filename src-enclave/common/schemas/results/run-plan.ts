@@ -106,9 +106,13 @@ export function batchOf({ command, recipe, privacy }: RunPlan): number {
   return noise ? Math.max(1, Math.round(noise.sampleRate * noise.people)) : recipe.batch;
 }
 
-/** Returns the settings as pages show them: with the model's own names of its modules, and with the values that were used. The frozen layers have a row of their own. */
+/**
+ * Returns the settings as pages show them: with the model's own names of its modules, and with the values that were used. The frozen
+ * layers have a row of their own.
+ */
 export function shownRecipe(plan: RunPlan) {
   const { recipe, adapter } = plan;
   const { warmupFraction: warmup, weightDecay = 0 } = recipe;
-  return { ...recipe, targets: adapter.modules, batch: batchOf(plan), warmup, weightDecay, frozenLayers: null };
+  const { from, modules: targets } = adapter;
+  return { ...recipe, from, targets, batch: batchOf(plan), warmup, weightDecay, frozenLayers: null };
 }
