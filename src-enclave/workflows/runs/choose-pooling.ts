@@ -4,6 +4,7 @@
 import { readSidecar } from '../../ml/model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
+import { defaultPooling } from '../../ml/model/heads/published-classifier.ts';
 import { choosePooling, declaredPooling } from '../../ml/model/heads/declared-pooling.ts';
 import { sentencePoolingSchema } from '../../common/options/pooling.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
@@ -11,12 +12,13 @@ import type { TrainOptions } from '../../common/options/run-options.ts';
 
 /**
  * Returns the options with `auto` replaced by the pooling that it stands for. The pooling of an earlier adapter (`from`) takes precedence
- * over the model's, because its head was trained on it.
+ * over the model's, because its head was trained on it. The default pooling becomes null, so that equal runs have equal recipes.
  */
-export function withPooling<Options extends Pick<TrainOptions, 'pooling' | 'from'>>(
+export function withPooling<Options extends Pick<TrainOptions, 'pooling' | 'readsMean' | 'from'>>(
   checkpoint: Checkpoint,
   options: Options,
 ): Options {
+  if (options.pooling === defaultPooling(checkpoint, options.readsMean)) return { ...options, pooling: null };
   if (options.pooling !== 'auto') return options;
   if (options.from === null) return { ...options, pooling: choosePooling(checkpoint) };
   const earlier = sentencePoolingSchema.safeParse(readSidecar(adapterFolder(options.from))?.pooling).data ?? null;

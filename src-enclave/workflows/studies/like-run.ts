@@ -4,7 +4,6 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
-import { defaultPooling } from '../../ml/model/heads/published-classifier.ts';
 import { descriptionsOf, meaningsFlag } from '../../common/schemas/dp/descriptions.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isDemoDefault, type SimulateOptions, type TrainOptions } from '../../common/options/run-options.ts';
@@ -117,9 +116,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
         explicit['expectedRows'] === undefined && { delta: unlessDefault(recipe.privacy?.delta, fallbackDelta) }),
       ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(descriptionsOf(run.plan)) }),
     };
-    const { readsMean } = options;
-    // A study's terms name only a pooling that is not the model's default.
-    const pooling = options.pooling === defaultPooling(checkpoint, readsMean) ? null : options.pooling;
+    const { pooling, readsMean } = options;
     return {
       ...run,
       recipe,
