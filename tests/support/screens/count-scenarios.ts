@@ -18,7 +18,7 @@ const { terms: usual, id, progress } = studyView();
 const terms: StudyView['terms'] = {
   ...usual,
   hospitals,
-  counts: { feasibility: true, results: 'by-hospital', alone: true, validators: ['dahlia'] },
+  counts: { feasibility: true, results: 'by-hospital', alone: true, validators: ['dahlia'], hidesSmallCounts: true },
 };
 const added = {
   state: 'done',

@@ -1,5 +1,6 @@
 // The screens of studies, and those of Trust and Home that show one, each in a state that is made up.
 
+import { changedTerms } from '../federation/changed-terms.ts';
 import { nextOpeningMs, outsideHoursCode } from '../../../src-enclave/common/schemas/study/training-hours.ts';
 import { padWantedCode, type DatasetEntry, type Permission, type StudyView } from '../../../src-main/contract/index.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
@@ -136,7 +137,7 @@ export const studyScenarios: readonly Scenario[] = [
         counts: { results: 'pooled', hidesSmallCounts: true },
         minimumHospitals: terms.hospitals.length,
       } as const;
-      const studies = [{ ...study, terms: { ...study.terms, ...recommended, meanings } }];
+      const studies = [{ ...study, terms: changedTerms(study.terms, { ...recommended, meanings }) }];
       return { ...state, studies, hospital: { ...state.hospital, records: [...state.hospital.records, signed] } };
     },
   },

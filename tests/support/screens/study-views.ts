@@ -264,7 +264,7 @@ export function sendingStudy(): StudyView {
   const study = hardwareStudy();
   return {
     ...study,
-    terms: { ...study.terms, recipe: { ...study.terms.recipe, split: { cut: 3, format: 'fp16', noise: 0 } } },
+    terms: changedTerms(study.terms, { recipe: { split: { cut: 3, format: 'fp16', noise: 0 } } }),
     bytesOut: 12_640_000,
     bytesIn: 9_300,
     progress: {
@@ -285,7 +285,7 @@ export function keptStudy(): StudyView {
   const split = { cut: 3, format: 'fp16', noise: 0, keepsModel: true } as const;
   return {
     ...study,
-    terms: { ...study.terms, recipe: { ...study.terms.recipe, split } },
+    terms: changedTerms(study.terms, { recipe: { split } }),
     // Hospitals have no model to test.
     progress: {
       ...study.progress,

@@ -155,7 +155,7 @@ export function sentencesOfRun({
     `${data.train} training, ${data.validation} validation, ${data.test} test`,
     `LoRA rank ${recipe.rank}, ${count(adapter.trainableParameters)} trainable parameters; Alpha ${recipe.alpha}; Dropout ${100 * recipe.dropout}%; Target layers ${adapter.modules.join(', ')}`,
     `different (Dirichlet, α ${federation?.partition.split(':')[1]})`,
-    `${summary.epochsRun === undefined ? `${recipe.epochs} epoch per round` : `${roundRows.length * recipe.epochs} epochs in total`}, batch size ${recipe.batch}, learning rate ${recipe.learningRate}; Head learning rate ${recipe.headLearningRate}; Warm-up 0%; Weight decay ${recipe.weightDecay}`,
+    `${summary.epochsRun === undefined ? `${recipe.epochs} epoch per round` : `${roundRows.length * recipe.epochs} epochs in total`}, batch size ${recipe.batch}, learning rate ${recipe.learningRate}; Head learning rate ${recipe.headLearningRate}; Warm-up 0%; Weight decay ${recipe.weightDecay ?? 0}`,
     String(plan.recipe.seed),
     `${data.truncated} of the texts exceeded ${recipe.maxTokens} tokens and lost their end`,
     `Cloister ${environment?.['cloister']}, Node ${environment?.['node']}, ${environment?.['engine']}`,
