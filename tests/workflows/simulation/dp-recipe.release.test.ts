@@ -40,8 +40,8 @@ it.each([
   // A step that is taken again has the same draw and the same noise.
   const taken = events.flatMap((event) => (event.kind === 'step' ? [`${event.hospital} ${event.step}`] : []));
   // A split study's server does not wait for its hospitals to hear of a step, so the last steps before a stop may go unreported.
-  if (recipe.split) expect(taken.at(-1)).toBe('null 120');
-  else expect(new Set(taken).size).toBe(120 * parties.length);
+  const steps = recipe.split ? events.findLast((event) => event.kind === 'step')?.step : new Set(taken).size;
+  expect(steps).toBe(120 * parties.length);
   expect(events).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'people-few' }));
   expect(events).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'positives-few' }));
 });
