@@ -7,7 +7,7 @@ import { scenarios } from '../support/screens/app-scenarios.ts';
 it('shows only studies with valid terms in the scenarios of the screens', () => {
   const invalid = scenarios.filter(({ state }) => {
     const { studies, offices } = state();
-    return [...studies, ...offices.map(({ study }) => study)].some(
+    return [...studies, ...offices.flatMap(({ study }) => study ?? [])].some(
       ({ terms }) => !termsSchema.safeParse(terms).success,
     );
   });
