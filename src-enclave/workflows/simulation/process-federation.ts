@@ -12,7 +12,6 @@ import type { DataKeeper } from '../host/hospital-host.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
 import { decodeTensorFrame } from '../../common/wire/tensor-frame.ts';
-import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { sumBy } from '../../common/base/sums.ts';
 import type { Outlier } from '../../federation/coordinators/coordinator-snapshot.ts';
 import { describeOutlier } from '../../federation/coordinators/outliers.ts';
@@ -142,14 +141,15 @@ export class ProcessFederation {
 
   /** Runs to the end of the last round, skipping events that were already reported. @throws Failure, or the signal's reason. */
   async *run(already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
-    const { hospitals, rounds } = decodeTerms(this.study.terms);
+    const { hospitals } = this.study.terms;
+    const { mode, rounds } = this.study.terms.recipe.federation;
     const onAbort = (): void => this.#wake?.();
     this.#signal.addEventListener('abort', onAbort, { once: true });
     try {
       await this.#placement.startServer(this.study, this.#onOutlier);
       this.#keepers = hospitals.map((name) => this.#keepRunning(name).catch((error: unknown) => this.#fail(error)));
       for (let round = already.rounds + 1; round <= rounds; round++) {
-        if (decodeTerms(this.study.terms).mode === 'steps') yield* this.#ofSteps(round, already);
+        if (mode === 'steps') yield* this.#ofSteps(round, already);
         for (const hospital of hospitals) yield* this.#ofHospital(round, hospital, already);
         yield* this.#ofRound(round);
       }
@@ -183,7 +183,7 @@ export class ProcessFederation {
     const place = placeOf(round, hospital);
     if (already.contributions.has(place)) return;
     // In synchronous training, the steps have already been reported in step order.
-    let steps = decodeTerms(this.study.terms).mode !== 'steps' ? 0 : Infinity;
+    let steps = this.study.terms.recipe.federation.mode !== 'steps' ? 0 : Infinity;
     for (;;) {
       const told = this.#eventsOf(round, hospital);
       yield* this.#takeNotes();
@@ -236,7 +236,8 @@ export class ProcessFederation {
   }
 
   async *#ofRound(round: number): AsyncGenerator<SimulationEvent, void, void> {
-    const { hospitals, rounds } = decodeTerms(this.study.terms);
+    const { hospitals } = this.study.terms;
+    const { rounds } = this.study.terms.recipe.federation;
     const hospital = expectDefined(hospitals[0], 'hospital');
     for (;;) {
       yield* this.#takeNotes();
@@ -261,7 +262,7 @@ export class ProcessFederation {
 
   /** Reports a new step, numbered across all rounds. In split training, a step belongs to no particular hospital. */
   *#ofStep(hospital: string, { restart, ...event }: Step, already: AlreadyReported): Generator<RunEvent, void, void> {
-    const { mode, rounds } = decodeTerms(this.study.terms);
+    const { mode, rounds } = this.study.terms.recipe.federation;
     const { round, step, steps, before, ahead } = event;
     const [earlier, later] = [before ?? (round - 1) * steps, ahead ?? (rounds - round) * steps];
     const position = { step: earlier + step, steps: earlier + steps + later };
