@@ -12,7 +12,7 @@ import { approvesSoftware } from '../../security/attestation/context.ts';
 import { encodeEvidence } from '../../security/channel/evidence-message.ts';
 import { expectPrimitives } from '../../security/channel/self-test.ts';
 import { serverSigner } from '../../security/channel/server-identity.ts';
-import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { noPolicy } from '../../common/schemas/study/unattested.ts';
 import type { ServerLayersWork } from './server-layers.ts';
 import { type ProviderOptions } from './evidence/provider.ts';
@@ -119,7 +119,7 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
   const lock = await takeFolder(state, 'Another server is using this state folder. Stop that server first.', 15_000);
   let serverLayers: OpenServerLayers | null = null;
   try {
-    serverLayers = decodeTerms(terms).mode !== 'split' ? null : await options.openServerLayers(terms, state);
+    serverLayers = terms.recipe.federation.mode !== 'split' ? null : await options.openServerLayers(terms, state);
     const server = StudyServer.open({
       terms,
       initialAdapter,

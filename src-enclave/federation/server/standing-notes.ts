@@ -3,7 +3,7 @@
 
 import { sumBy } from '../../common/base/sums.ts';
 import type { OpenUse, Standing } from '../../common/schemas/study/standing.ts';
-import { decodeTerms, type StudyTerms, type WaitNote } from '../../common/schemas/study/study.ts';
+import type { StudyTerms, WaitNote } from '../../common/schemas/study/study.ts';
 import { isCancelled, linearStateOf, type CoordinatorState } from '../coordinators/coordinator-snapshot.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { Presence } from './presence.ts';
@@ -23,7 +23,7 @@ function openUseOf(terms: StudyTerms, state: CoordinatorState, hospital: string)
   const { round, rounds, record, summing } = state;
   if (record === undefined) return undefined;
   // The server of a split study starts its round again without the hospital.
-  if (round > rounds || isCancelled(state) || decodeTerms(terms).mode === 'split') return null;
+  if (round > rounds || isCancelled(state) || terms.recipe.federation.mode === 'split') return null;
   const at = record.hospitals.indexOf(hospital);
   const used = record.entries.filter((one) => one.round === round && one.stage !== 'selection' && one.byHospital[at]);
   const steps = sumBy(used, ({ stage, byHospital }) => (stage === 'steps' ? (byHospital[at] ?? 0) : 0));

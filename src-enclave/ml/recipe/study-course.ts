@@ -77,7 +77,7 @@ export function tuningOf(terms: StudyTerms, { allRows, tokens }: HospitalSize): 
 /** Returns the synchronous steps in which a hospital is expected to take part, and the rows and tokens that all hospitals train on. */
 export function expectedExtent(terms: StudyTerms, size: HospitalSize) {
   const { windows, sequence } = readingOf(terms, size.tokens);
-  const takesSteps = decodeTerms(terms).mode === 'steps' && !linearForm(terms.recipe);
+  const takesSteps = terms.recipe.federation.mode === 'steps' && !linearForm(terms.recipe);
   return {
     steps: takesSteps ? courseOf(terms, size, tuningOf(terms, size)).steps : 0,
     rows: size.allRows,

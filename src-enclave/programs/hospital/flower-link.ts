@@ -84,7 +84,7 @@ export class FlowerLink {
       fleet: new FleetClient(post, await nodeKey(this.#folder)),
       taken: new TakenMessageFile(join(this.#folder, 'flower-message.json')),
       app: expectDefined(terms.flower, 'app').app,
-      ...(decodeTerms(terms).mode === 'rounds'
+      ...(terms.recipe.federation.mode === 'rounds'
         ? { maxBytes: terms.adapterBytes + otherBytes }
         : synchronousNodeOptions(terms)),
       onRefused: (message) => {
@@ -97,7 +97,7 @@ export class FlowerLink {
     const prove = membership && nodeProver(termsHash(terms), hospital, membership);
     const study = { termsHash: termsHash(terms), rounds, quorum, initialAdapter, prove };
     // Synchronous training uses secure aggregation and reports no validation metrics, so it needs no `FlowerTransport`.
-    this.#transport = decodeTerms(terms).mode === 'rounds' ? new FlowerTransport(node, study) : null;
+    this.#transport = terms.recipe.federation.mode === 'rounds' ? new FlowerTransport(node, study) : null;
     const transport = this.#transport ?? new FramesTransport(node, prove);
     try {
       await node.activate(signal);

@@ -13,7 +13,7 @@ import { modelToValidate, type CountEvent } from '../../federation/counts/count-
 import { Participant, type Conversation, type ParticipantEvent } from '../../federation/participants/participant.ts';
 import { summingOf } from '../../federation/participants/secure-participant.ts';
 import { forgetNoiseKey } from '../../security/privacy/noise-key.ts';
-import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import type { HospitalEvent, EventListener } from '../../common/schemas/study/hospital-events.ts';
 import { encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { decodeTerms, type InvitationBody, type TermsIn, type WaitNote } from '../../common/schemas/study/study.ts';
@@ -51,7 +51,7 @@ export type HospitalSurroundings = ParentServices &
   Route & {
     /** Waits for this hospital's turn to compute, and resolves to the function that ends the turn. */
     readonly takeTurn: () => Promise<() => void>;
-    readonly emit: (event: HospitalEvent, atMs: number) => void;
+    readonly emit: EventListener;
     /** Writes disclosures to the audit log. */
     readonly log: GateOptions['log'];
     readonly onCheckServer?: (check: () => void) => void;
@@ -127,7 +127,7 @@ class HospitalRun {
       this.#swapPause.hear(event);
       this.#standing.remember(event);
       this.#status.remember(event, atMs);
-      this.#surroundings.emit(event, atMs);
+      this.#surroundings.emit(event, atMs, true);
     }
     this.#swapPause.expectConfirmed();
     if (this.#job.evaluatesShared)
@@ -187,7 +187,7 @@ class HospitalRun {
         if (next.done === true) return next.value;
         for await (const event of this.#toEvents(next.value)) {
           // In synchronous training the server already knows the step, so no progress is sent.
-          if (event.kind === 'step' && decodeTerms(terms).mode !== 'steps')
+          if (event.kind === 'step' && terms.recipe.federation.mode !== 'steps')
             await connection.reportProgress({ round: event.round, step: event.step, steps: event.steps });
           if (event.kind === 'evaluation' && event.isShared)
             await this.#gate.report(clear('validation-metrics'), () => link.reportEvaluation?.(event.metrics));
@@ -216,7 +216,7 @@ class HospitalRun {
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret: peersSecret ?? null, membership }),
-      ...(decodeTerms(terms).mode === 'steps'
+      ...(terms.recipe.federation.mode === 'steps'
         ? {
             train: stepAnswers(
               this.#model,

@@ -9,7 +9,7 @@ import { expectPrimitives } from '../../security/channel/self-test.ts';
 import { leaving } from '../../federation/participants/leaving.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { LeavingJob } from '../../common/schemas/study/hospital-job.ts';
-import { decodeTerms, type WaitNote } from '../../common/schemas/study/study.ts';
+import type { WaitNote } from '../../common/schemas/study/study.ts';
 import { hiddenStatesFolder, removeParts } from '../../security/storage/sent-states.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
@@ -48,7 +48,7 @@ export async function notifyLeaving(
   const states = join(folder.path, hiddenStatesFolder);
   const leave = invitation.validates
     ? leaveValidation
-    : decodeTerms(invitation.terms).mode !== 'split'
+    : invitation.terms.recipe.federation.mode !== 'split'
       ? leaving({ id: invitation.hospital, termsHash })
       : leaveSplit;
   try {

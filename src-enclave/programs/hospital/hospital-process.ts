@@ -77,8 +77,8 @@ async function begin(given: unknown): Promise<void> {
   const surroundings = {
     connect: async (server: string, connecting: AbortSignal) => await relay.connect(server, connecting),
     loadFlower: async () => (await import('./flower-link.ts')).FlowerLink,
-    emit: (event: HospitalEvent, atMs: number) => {
-      post({ kind: 'event', event, atMs });
+    emit: (event: HospitalEvent, atMs: number, isReplayed?: true) => {
+      post({ kind: 'event', event, atMs, isReplayed });
       // Report the byte counts now, because a process that is killed cannot report what it has sent since its last count.
       if (event.kind === 'published' || event.kind === 'contributed') reportBytesSent();
     },

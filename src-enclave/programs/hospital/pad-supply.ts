@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { sumBy } from '../../common/base/sums.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { padUseOf, padWantedCode } from '../../common/schemas/study/pad-use.ts';
-import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
+import { summedStageOf } from '../../common/schemas/study/study.ts';
 import { padSizesOf } from '../../ml/recipe/pad-need.ts';
 import { formatBytes, formatCount } from '../../reports/format.ts';
 import { booksIn, type ShelvedBook } from '../../security/channel/pad-shelf.ts';
@@ -61,7 +61,7 @@ export async function* checkPadSupply(
 
   const { bytes, each } = padUseOf(terms);
   const count = Math.floor(left / bytes);
-  if (decodeTerms(terms).mode !== 'split')
+  if (terms.recipe.federation.mode !== 'split')
     yield {
       kind: 'status',
       message: `The pad book has enough one-time pads for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} at ${formatBytes(bytes)} in each direction. Each new connection uses about 1 MB more.`,

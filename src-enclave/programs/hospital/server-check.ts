@@ -12,12 +12,7 @@ import { failureFor, failureMessage } from '../../common/i18n/failure-messages.t
 import { sentence } from '../../common/i18n/message.ts';
 import { decodeEvidence } from '../../security/channel/evidence-message.ts';
 import { isSignedByServer } from '../../security/channel/server-identity.ts';
-import {
-  clockToleranceMs,
-  decodeTerms,
-  type InvitationBody,
-  type StudyTerms,
-} from '../../common/schemas/study/study.ts';
+import { clockToleranceMs, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 
 /** Returns a hint about clock skew if it is large enough to explain a rejected date, and otherwise null. */
 function clockNote(clockSkewMs: number | null): Phrase | null {
@@ -96,7 +91,7 @@ export function expectAttested(terms: StudyTerms, proved: VerifiedEvidence): voi
     throw error;
   };
   if (proved.class === 'simulated') refuse('simulated-not-allowed', 'root');
-  if (decodeTerms(terms).mode === 'split' && proved.class !== 'hardware') refuse('hardware-not-proved', 'root');
+  if (terms.recipe.federation.mode === 'split' && proved.class !== 'hardware') refuse('hardware-not-proved', 'root');
   if (!proved.checks.some(({ id, verdict }) => id === 'software' && verdict === 'proved'))
     refuse('measurement-not-allowed', 'software');
 }

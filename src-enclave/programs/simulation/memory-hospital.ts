@@ -60,7 +60,6 @@ export async function runInMemory(
   onNews: (event: HospitalEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const startedAtMs = Date.now();
   let turn = Promise.resolve(() => {});
   try {
     await runHospital(job, {
@@ -78,9 +77,9 @@ export async function runInMemory(
         return await unlessCancelled(turn, signal);
       },
       log: async (disclosures) => onDisclosed(disclosures),
-      emit: (event, atMs) => {
-        onEvent(event, atMs);
-        if (atMs > startedAtMs) onNews(event);
+      emit: (event, atMs, isReplayed) => {
+        onEvent(event, atMs, isReplayed);
+        if (!isReplayed) onNews(event);
       },
     });
   } finally {

@@ -11,7 +11,7 @@ import { maxMessageBytes } from './attested-connection.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { Transport } from './transport.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
-import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
 
 const type = { small: 1, offer: 2, want: 3, chunk: 4, done: 5, note: 6 } as const;
 const idBytes = 32;
@@ -35,7 +35,7 @@ const maxQueuedBytes = 4096 * smallBytes;
  * raised to fit an adapter, up to one record, because an offer would add a round trip to every step.
  */
 export function directBytesOf(terms: StudyTerms): number {
-  if (decodeTerms(terms).mode !== 'steps') return smallBytes;
+  if (terms.recipe.federation.mode !== 'steps') return smallBytes;
   return Math.min(maxMessageBytes - 1, Math.max(smallBytes, terms.adapterBytes + frameHeadBytes));
 }
 

@@ -11,7 +11,7 @@ import {
   fromEnclaveSchema,
   noBytes,
   type FromEnclave,
-  type HospitalEvent,
+  type EventListener,
   type SealedBytes,
   type ServerAnswer,
   type SealedClass,
@@ -74,7 +74,7 @@ export type GrantKey = (publicKey: string) => Promise<string>;
 export type HospitalProcessOptions = {
   /** The job to run, or a reference to a study accepted in the app, whose job the process reads itself. */
   readonly job: HospitalJob | LeavingJob | AskingJob | OfficeJob | StudyStart;
-  readonly onEvent?: (event: HospitalEvent, atMs: number) => void;
+  readonly onEvent?: EventListener;
   /** Receives updates when the process runs a study office's job. */
   readonly onOffice?: (news: OfficeNews) => void;
   readonly onAnswer?: (answer: ServerAnswer) => void;
@@ -279,7 +279,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
         // The error is ignored here, because the receiver of the counts stops the process if it cannot log them.
         return await options.onCounted?.(counted(message.sent)).catch(() => {});
       case 'event':
-        return onEvent(message.event, message.atMs);
+        return onEvent(message.event, message.atMs, message.isReplayed);
       case 'answered':
         return options.onAnswer?.(message.answer);
       case 'office':

@@ -141,10 +141,10 @@ export class PermittedHospital implements HospitalProcess {
     let watching: Promise<void> | null = null;
     const running = this.#start({
       ...options,
-      onEvent: (event, atMs) => {
+      onEvent: (event, atMs, isReplayed) => {
         this.#isDone ||= event.kind === 'finished' || event.kind === 'compared';
         this.#hasNews ||= news.has(event.kind);
-        options.onEvent?.(event, atMs);
+        options.onEvent?.(event, atMs, isReplayed);
       },
       data: {
         grantTo: async (publicKey) => {

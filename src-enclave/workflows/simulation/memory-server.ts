@@ -5,7 +5,6 @@ import { mkdir } from 'node:fs/promises';
 import { systemClock } from '../../common/base/clock.ts';
 import { Failure } from '../../common/base/failure.ts';
 import type { SerialQueue } from '../../common/base/serial-queue.ts';
-import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import { memoryTransport, type Transport } from '../../security/channel/transport.ts';
 import { outlierSchema, type Outlier } from '../../federation/coordinators/coordinator-snapshot.ts';
@@ -58,7 +57,7 @@ export async function openMemoryServer(
   const { terms, serverState: folder } = study;
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const layers =
-    decodeTerms(terms).mode === 'split'
+    terms.recipe.federation.mode === 'split'
       ? await openServerLayers(terms, { ...computer, folder, keepsCheckpoint: true })
       : null;
   let server: StudyServer;

@@ -3,7 +3,7 @@
 import type { DataKeeper, HospitalProcess, Turns, GrantKey } from '../host/hospital-host.ts';
 import type { RemoteEngine } from '../../ml/engine/remote/engine-lender.ts';
 import type { LoggedDisclosure } from '../../common/schemas/study/disclosures.ts';
-import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import type { EventListener } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import type { Outlier } from '../../federation/coordinators/coordinator-snapshot.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
@@ -19,7 +19,7 @@ export type VirtualHospital = {
   readonly compute: RemoteEngine['answer'];
   readonly onDisclosed: (disclosures: readonly LoggedDisclosure[]) => void;
   /** An event that the hospital replays from its journal has its original time. */
-  readonly onEvent: (event: HospitalEvent, atMs: number) => void;
+  readonly onEvent: EventListener;
   readonly onBytes: (up: number, down: number) => void;
 };
 

@@ -4,11 +4,9 @@
 
 import { join } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
-import { hasCode, throwIfCancelled } from '../../common/base/failure.ts';
+import { throwIfCancelled } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import type { EngineLender } from '../../ml/engine/remote/engine-lender.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
-import type { DataKeeper } from '../host/hospital-host.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
 import { decodeTensorFrame } from '../../common/wire/tensor-frame.ts';
@@ -18,11 +16,9 @@ import { describeOutlier } from '../../federation/coordinators/outliers.ts';
 import { formatBytes } from '../../reports/format.ts';
 import { evaluationEvent } from './measured.ts';
 import { ObservedProtections } from './observed-protections.ts';
-import type { OrderedTurns } from './ordered-turns.ts';
-import { simulatedServer, type Placement, type RunningHospital } from './placement.ts';
+import { RunningParties, type PartyOptions } from './running-parties.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
 import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
-import { grantJson } from '../../security/storage/key-grant.ts';
 import { readStored } from '../../common/base/read-if-exists.ts';
 import type { WarningCode } from '../../common/schemas/results/warning-code.ts';
 
@@ -37,11 +33,6 @@ export type CompletedRound = {
   readonly evaluation: Evaluation | null;
 };
 type SimulationEvent = RunEvent | CompletedRound;
-
-/** The maximum number of consecutive restarts of a process that dies without making progress. */
-const maxFailedStarts = 5;
-/** A hospital repeats its other events, such as its status and warnings, after every start. */
-const progressEvents: ReadonlySet<HospitalEvent['kind']> = new Set(['step', 'server-step', 'contributed', 'published']);
 
 /** `restart` is the warning that precedes the first step after a restart with lower learning rates. */
 type Step = Of<'step'> & { readonly restart?: string | undefined };
@@ -69,16 +60,9 @@ export type FaultHooks = {
   readonly onEvent: (federation: ProcessFederation, hospital: string, event: HospitalEvent) => void;
 };
 
-type ProcessFederationOptions = {
-  readonly study: SimulatedStudy;
-  readonly placement: Placement;
+type ProcessFederationOptions = PartyOptions & {
   readonly signal: AbortSignal;
-  readonly turns: OrderedTurns;
   readonly hooks: FaultHooks | null;
-  /** Grants the hospitals access to their rows if the data is a registered dataset. Null otherwise. */
-  readonly data: DataKeeper | null;
-  /** Runs the model on behalf of hospitals whose job has `isEngineLent` set. */
-  readonly engine: EngineLender;
   /** True to report a round only with the server's evaluation, unless a restart of the server has lost that. */
   readonly awaitsEvaluation?: boolean;
 };
@@ -86,52 +70,44 @@ type ProcessFederationOptions = {
 export class ProcessFederation {
   readonly study: SimulatedStudy;
   readonly protections = new ObservedProtections();
-  readonly #placement: Placement;
+  readonly #parties: RunningParties;
   readonly #signal: AbortSignal;
-  readonly #turns: OrderedTurns;
   readonly #hooks: FaultHooks | null;
-  readonly #data: DataKeeper | null;
-  readonly #engine: EngineLender;
   readonly #awaitsEvaluation: boolean;
   readonly #roundEvents = new Map<string, RoundEvents>();
   /** The latest round whose result each hospital has. In split training, the server does not wait for a hospital that was away. */
   readonly #newest = new Map<string, number>();
   /** The bytes that each hospital has exchanged since they were last reported. */
   readonly #bytes = new Map<string, Exchanged>();
-  readonly #running = new Map<string, RunningHospital>();
   readonly #notes: RunEvent[] = [];
   /** The warning that belongs to each hospital's next step. */
   readonly #restartOf = new Map<string, string>();
   readonly #reportedRestarts = new Set<string>();
   readonly #computedStates = new Map<string, Of<'states'>>();
   readonly #haveSentStates = new Set<string>();
-  readonly #finished = new Set<string>();
   /** The hospitals that have replayed their journals, which each does at its start. */
   readonly #haveReplayed = new Set<string>();
-  #restarting: Promise<void> = Promise.resolve();
-  #keepers: readonly Promise<void>[] = [];
   #fault: unknown = null;
   #wake: (() => void) | null = null;
-  #isOver = false;
 
-  constructor({
-    study,
-    placement,
-    signal,
-    turns,
-    hooks,
-    data,
-    engine,
-    awaitsEvaluation = false,
-  }: ProcessFederationOptions) {
-    this.study = study;
-    this.#placement = placement;
+  constructor({ signal, hooks, awaitsEvaluation = false, ...options }: ProcessFederationOptions) {
+    this.study = options.study;
     this.#signal = signal;
-    this.#turns = turns;
     this.#hooks = hooks;
-    this.#data = data;
-    this.#engine = engine;
     this.#awaitsEvaluation = awaitsEvaluation;
+    this.#parties = new RunningParties(options, {
+      onEvent: (hospital, event, isReplayed) => {
+        if (!isReplayed) this.#haveReplayed.add(hospital);
+        this.#onHospitalEvent(hospital, event);
+      },
+      onBytes: (hospital, up, down) => {
+        const { bytesUp, bytesDown } = this.#takeBytes(hospital);
+        this.#bytes.set(hospital, { hospital, bytesUp: bytesUp + up, bytesDown: bytesDown + down });
+      },
+      onDisclosed: (disclosures) => this.protections.disclosed(disclosures),
+      onOutlier: (outlier) => this.#onOutlier(outlier),
+      onFault: (error) => this.#fail(error),
+    });
   }
 
   /** True once every hospital has sent its hidden states. */
@@ -146,18 +122,17 @@ export class ProcessFederation {
     const onAbort = (): void => this.#wake?.();
     this.#signal.addEventListener('abort', onAbort, { once: true });
     try {
-      await this.#placement.startServer(this.study, this.#onOutlier);
-      this.#keepers = hospitals.map((name) => this.#keepRunning(name).catch((error: unknown) => this.#fail(error)));
+      await this.#parties.start();
       for (let round = already.rounds + 1; round <= rounds; round++) {
         if (mode === 'steps') yield* this.#ofSteps(round, already);
         for (const hospital of hospitals) yield* this.#ofHospital(round, hospital, already);
         yield* this.#ofRound(round);
       }
-      while (this.#finished.size < hospitals.length) await this.#waitForEvent();
+      while (this.#parties.finished.size < hospitals.length) await this.#waitForEvent();
       yield* this.#takeNotes();
     } finally {
       this.#signal.removeEventListener('abort', onAbort);
-      await this.#end();
+      await this.#parties.end();
     }
   }
 
@@ -168,11 +143,7 @@ export class ProcessFederation {
 
   /** Kills the server and restarts it on the same socket. */
   restartServer(): void {
-    this.#restarting = this.#restarting
-      .then(async () => {
-        if (!this.#isOver) await this.#placement.startServer(this.study, this.#onOutlier);
-      })
-      .catch((error: unknown) => this.#fail(error));
+    this.#parties.restartServer();
   }
 
   async *#ofHospital(
@@ -242,14 +213,14 @@ export class ProcessFederation {
     for (;;) {
       yield* this.#takeNotes();
       const { published, shared: evaluation } = this.#eventsOf(round, hospital);
-      const isOver = this.#finished.has(hospital) || this.#eventsOf(round + 1, hospital).steps.length > 0;
+      const isOver = this.#parties.finished.has(hospital) || this.#eventsOf(round + 1, hospital).steps.length > 0;
       const isEvaluated = !this.#awaitsEvaluation || evaluation !== null || isOver || this.#hasPassed(round, hospital);
       if (published !== null && isEvaluated) {
         const bytes = await readStored(join(this.study.folder, hospital, 'rounds', `${round}.adapter`));
         const sent = expectDefined(decodeTensorFrame(bytes).tensors, 'adapter');
         const adapter = new DeltaFiles(this.study.serverState).attach(sent);
         // Wait until every hospital has the final adapter before any is stopped and before the traffic is reported.
-        if (round === rounds) while (this.#finished.size < hospitals.length) await this.#waitForEvent();
+        if (round === rounds) while (this.#parties.finished.size < hospitals.length) await this.#waitForEvent();
         const exchange = hospitals.map((name) => this.#takeBytes(name));
         yield { kind: 'round-completed', event: published, adapter, exchange, evaluation };
         this.#forget(round);
@@ -328,47 +299,6 @@ export class ProcessFederation {
     return bytes ?? { hospital, bytesUp: 0, bytesDown: 0 };
   }
 
-  /** Runs a hospital and restarts it whenever it is killed or needs a new pad book. Any other failure ends the run. */
-  async #keepRunning(hospital: string): Promise<void> {
-    const job = this.study.job(hospital, simulatedServer);
-    const startedAtMs = Date.now();
-    let vainStarts = 0;
-    await this.study.pads?.issue(hospital);
-    while (!this.#finished.has(hospital) && !this.#isOver) {
-      const engine = this.#engine.lend();
-      const started = this.#placement.startHospital(hospital, {
-        job,
-        turns: this.#turns.of(hospital),
-        ...(this.#data === null ? {} : { data: this.#data }),
-        grantKey: async (publicKey) => grantJson(publicKey, this.study.folderKey),
-        compute: engine.answer,
-        onDisclosed: (disclosures) => this.protections.disclosed(disclosures),
-        onEvent: (event, atMs) => {
-          if (atMs >= startedAtMs) this.#haveReplayed.add(hospital);
-          if (event.kind === 'finished') this.#finished.add(hospital);
-          if (event.kind === 'verified') this.protections.verifiers.add(hospital);
-          if (progressEvents.has(event.kind)) vainStarts = 0;
-          this.#onHospitalEvent(hospital, event);
-        },
-        onBytes: (up, down) => {
-          const { bytesUp, bytesDown } = this.#takeBytes(hospital);
-          this.#bytes.set(hospital, { hospital, bytesUp: bytesUp + up, bytesDown: bytesDown + down });
-        },
-      });
-      this.#running.set(hospital, started);
-      try {
-        await started.ended;
-      } catch (error) {
-        if (this.#isOver) break;
-        if (hasCode(error, 'pad-unusable') && (await this.study.pads?.isSpent(hospital)))
-          await this.study.pads?.issue(hospital);
-        else if (this.#placement.wasKilled?.(error) !== true || ++vainStarts > maxFailedStarts) throw error;
-      }
-      if (!this.#isOver) await engine.end();
-    }
-    this.#wake?.();
-  }
-
   #warned(hospital: string, { code, message }: Extract<HospitalEvent, { kind: 'warning' }>): void {
     // The run's stages are derived from this warning.
     if (code === 'linear-stage-abandoned') return this.note(message, code);
@@ -376,11 +306,11 @@ export class ProcessFederation {
     else this.note(`${hospital}: ${message}`);
   }
 
-  readonly #onOutlier = (outlier: Outlier): void => {
+  #onOutlier(outlier: Outlier): void {
     const code = 'contribution-stands-out';
     const note = { code, args: { round: outlier.round, hospital: outlier.participant } };
     this.#notes.push({ kind: 'warning', code, message: describeOutlier(outlier), note });
-  };
+  }
 
   #addStep(hospital: string, step: Of<'step'>, isRepeated: boolean): void {
     const restart = this.#restartOf.get(hospital);
@@ -432,8 +362,10 @@ export class ProcessFederation {
       case 'warning':
         this.#warned(hospital, event);
         break;
-      case 'connecting':
       case 'verified':
+        this.protections.verifiers.add(hospital);
+        break;
+      case 'connecting':
       case 'refused':
       case 'offline':
       case 'announced':
@@ -451,13 +383,5 @@ export class ProcessFederation {
     }
     this.#hooks?.onEvent(this, hospital, event);
     this.#wake?.();
-  }
-
-  async #end(): Promise<void> {
-    this.#isOver = true;
-    for (const hospital of this.#running.values()) hospital.stop();
-    await Promise.all(this.#keepers);
-    await this.#restarting;
-    await this.#placement.close();
   }
 }

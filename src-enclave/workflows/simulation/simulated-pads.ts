@@ -6,7 +6,7 @@ import { mkdir, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { createPadBook, readPadBookStatus } from '../../security/channel/pad-book.ts';
-import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { padBytesAtMost } from '../../ml/recipe/pad-need.ts';
 
 /** The usual size of a book in each direction. It lasts for a run on the sample letters. */
@@ -36,7 +36,7 @@ export class SimulatedPads {
       terms.deltaBytes ?? 0,
     );
     const needed =
-      decodeTerms(terms).mode === 'split' ? Infinity : padBytesAtMost(terms, rows / terms.hospitals.length);
+      terms.recipe.federation.mode === 'split' ? Infinity : padBytesAtMost(terms, rows / terms.hospitals.length);
     this.#halfBytes = Math.min(roomy, needed);
   }
 

@@ -17,7 +17,7 @@ import {
 } from '../../security/channel/invitation.ts';
 import { fileChoicesOf, type HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { isDemoDefault, type SimulateOptions } from '../../common/options/run-options.ts';
-import { decodeTerms, studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { writeStudy } from '../studies/create-study.ts';
 import type { PreparedRun } from '../runs/prepare/prepared-run.ts';
 import { textsSha256 } from '../../ml/training/batching/encode.ts';
@@ -103,7 +103,7 @@ export async function openSimulatedStudy(
   const secret = parseStudySecret(await readFile(join(folder, studyFiles.secret)));
   const office = createPrivateKey(await readFile(join(folder, studyFiles.officeKey)));
   const pads = terms.channel === 'pad' ? padsFor(terms) : null;
-  const isTogether = decodeTerms(terms).mode === 'steps';
+  const isTogether = terms.recipe.federation.mode === 'steps';
   const inputs = new Map<string, string>();
   // A registered dataset is not fingerprinted, because people may be withdrawn from it during the run.
   if (prepared.registered === null)

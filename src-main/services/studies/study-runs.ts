@@ -261,10 +261,9 @@ export class StudyRuns {
     const { shell, dataRoot, enclave, onTraffic, onConnect, onOutput } = this.#options;
     const { record, errand } = study;
     const { id } = record;
-    const startedAtMs = Date.now();
     const { host } = new URL(record.server);
     study.failure = null;
-    study.progress = unlinked({ ...study.progress, refusal: null }, startedAtMs, 'preparing');
+    study.progress = unlinked({ ...study.progress, refusal: null }, Date.now(), 'preparing');
     const optionsFor = (isTakingBack: boolean): HospitalProcessOptions => ({
       job: {
         dataRoot,
@@ -297,7 +296,7 @@ export class StudyRuns {
         onTraffic(host, use, up, down);
         this.#changedSoon(study);
       },
-      onEvent: (event, atMs) => this.#handleEvent(study, event, atMs, atMs >= startedAtMs),
+      onEvent: (event, atMs, isReplayed) => this.#handleEvent(study, event, atMs, !isReplayed),
     });
     const permit = permitOf(study, enclave);
     const running = permit === null ? startHospital(optionsFor(false)) : new PermittedHospital({ permit, optionsFor });

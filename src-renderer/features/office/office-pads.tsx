@@ -1,7 +1,7 @@
 // The study office's card for creating the folders with each hospital's pad book, and for seeing who needs another.
 
 import { useState, type ReactElement } from 'react';
-import { decodeTerms, hospitalNameIn, type OfficeRecord, type Saved } from '../../../src-main/contract/index.ts';
+import { hospitalNameIn, type OfficeRecord, type Saved } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -67,7 +67,7 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
     );
   };
   const sizeHelp =
-    study && decodeTerms(study.terms).mode === 'split'
+    study && study.terms.recipe.federation.mode === 'split'
       ? t('office.pads.addStates')
       : sizes
           .map(({ rows, bytes }) =>

@@ -21,7 +21,7 @@ type Terms = StudyView['terms'];
  * does not apply to split training, where no aggregate of hospitals' updates comes back.
  */
 export function canWorkOutOthers(terms: Terms): boolean {
-  return terms.minimumHospitals <= 2 && decodeTerms(terms).mode !== 'split';
+  return terms.minimumHospitals <= 2 && terms.recipe.federation.mode !== 'split';
 }
 
 type Seen = {
@@ -54,7 +54,7 @@ export function WhoSees({
     term: t(who === 'counts' ? 'counts.seers' : `privacy.sees.${who}`),
     value,
   });
-  const choice = decodeTerms(terms).mode === 'split' ? ` ${t('privacy.sees.officeChooses')}` : '';
+  const choice = terms.recipe.federation.mode === 'split' ? ` ${t('privacy.sees.officeChooses')}` : '';
   const others = t(`privacy.sees.${seen.others}`);
   return (
     <Card title={t('privacy.sees.title')} help={t('privacy.sees.help')}>

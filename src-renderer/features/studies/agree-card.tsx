@@ -101,7 +101,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
         {terms.channel === 'pad' ? (
           <PadPick study={study} value={padBook} onChange={(value) => changeDraft(id, { padBook: value })} />
         ) : null}
-        {decodeTerms(terms).mode === 'rounds' && !study.validates ? (
+        {terms.recipe.federation.mode === 'rounds' && !study.validates ? (
           <Disclosure title={t('studies.agree.moreNoise')}>
             <EpsilonChoice
               value={epsilon}

@@ -161,7 +161,7 @@ function closing({ terms }: StudyView, deadline: Deadline): StatusSentence {
     case 'needs-all':
       return say('needsAll');
     case 'none':
-      return say(decodeTerms(terms).mode === 'steps' ? 'noStepDeadline' : 'noDeadline');
+      return say(terms.recipe.federation.mode === 'steps' ? 'noStepDeadline' : 'noDeadline');
     case 'at':
       return say('closesAt', { deadline: time(deadline.atMs), minimum: count(deadline.minimum) });
     case 'each-step':

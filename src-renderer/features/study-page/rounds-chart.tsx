@@ -1,7 +1,7 @@
 // The chart of a study's validation scores after each round.
 
 import { memo, type ReactElement } from 'react';
-import { decodeTerms, type StudyView } from '../../../src-main/contract/index.ts';
+import type { StudyView } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import { decimalsOf } from '../../components/charts/ticks.ts';
 import { useResultMessages } from '../../app/result-messages.ts';
@@ -37,7 +37,7 @@ export const RoundsChart = memo(({ id, terms, rounds, test }: RoundsChartProps):
         result === null
           ? t(
               // In split training, the server evaluates on the validation sets of all hospitals.
-              decodeTerms(terms).mode !== 'split'
+              terms.recipe.federation.mode !== 'split'
                 ? 'studies.progress.accuracyCaption'
                 : 'studies.progress.accuracyCaptionAll',
               { rows: format.count(heldOutRows(study)) },

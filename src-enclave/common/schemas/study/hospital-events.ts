@@ -166,6 +166,9 @@ export type WorkEvent = Extract<HospitalEvent, { kind: 'working' }>;
 export const timedEventSchema = z.object({ event: hospitalEventSchema, atMs: z.number() });
 export type TimedEvent = z.infer<typeof timedEventSchema>;
 
+/** Receives a hospital's events. At each start, a hospital replays those that it has stored, with their original times. */
+export type EventListener = (event: HospitalEvent, atMs: number, isReplayed?: true) => void;
+
 /** The traffic classes. The enclave tags each encrypted message with one, because the relay cannot see the content. */
 export const sealedClasses = ['handshake', 'adapters', 'activations', 'counts', 'heartbeats'] as const;
 export type SealedClass = (typeof sealedClasses)[number];
@@ -248,7 +251,7 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('round-wanted'), learning: privacySpendSchema.nullable() }),
   /** A request to an engine that the parent process runs. `src-enclave/ml/engine/remote/messages.ts` defines the requests and replies. */
   z.object({ kind: z.literal('engine-asked'), call: z.int(), request: z.unknown() }),
-  z.object({ kind: z.literal('event'), event: hospitalEventSchema, atMs: z.number() }),
+  timedEventSchema.extend({ kind: z.literal('event'), isReplayed: z.literal(true).optional() }),
   z.object({ kind: z.literal('failed'), failure: wholeFailureSchema }),
   /** The bytes handed to the relay so far, sent after each round and at the end. The relay's own count must match. */
   z.object({ kind: z.literal('counted'), sent: sealedBytesSchema }),

@@ -401,7 +401,7 @@ const noiseIn = {
 /** Returns the settings for estimating the cost of differential privacy, as far as the terms determine them. */
 export function noisyStudy(terms: StudyTerms): Omit<NoisyRun, 'epsilon'> {
   const { task, labels, adapter, question } = terms.recipe;
-  const { noise } = noiseIn[decodeTerms(terms).mode];
+  const { noise } = noiseIn[terms.recipe.federation.mode];
   return {
     task,
     labels: labels.length,

@@ -3,7 +3,7 @@
 
 import { sha256Hex } from '../../../common/base/digest.ts';
 import { Failure } from '../../../common/base/failure.ts';
-import { decodeTerms, type InvitationBody, type StudyTerms } from '../../../common/schemas/study/study.ts';
+import type { InvitationBody, StudyTerms } from '../../../common/schemas/study/study.ts';
 import { noPolicy } from '../../../common/schemas/study/unattested.ts';
 import type { GivenFlags } from '../invocation.ts';
 import { readOr } from '../read-flags.ts';
@@ -25,7 +25,7 @@ export function flowerFlag(given: GivenFlags): Pick<StudyTerms, 'flower'> {
 
 /** In rounds the app itself checks the nodes' proofs. A zip archive lists the names of its files uncompressed. */
 export function flowerAppWarnings(given: GivenFlags, terms: StudyTerms): readonly string[] {
-  if (terms.flower?.officeKey === undefined || decodeTerms(terms).mode === 'steps') return [];
+  if (terms.flower?.officeKey === undefined || terms.recipe.federation.mode === 'steps') return [];
   if (fileOf(given, 'flower').includes('cloister_flower/identity.py')) return [];
   return [
     'This Flower app lacks Cloister’s check of which hospital a node is, so any node of the SuperLink may receive the model. Build the app from the current integrations/flower, and create the study again.',

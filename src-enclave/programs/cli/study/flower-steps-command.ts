@@ -18,7 +18,7 @@ import { writeDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { wordFileName, writeWordHead } from '../../../ml/model/adapters/word-file.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
 import { provenanceSchema, withFineTuning } from '../../../common/schemas/results/provenance.ts';
-import { decodeTerms, studyFiles } from '../../../common/schemas/study/study.ts';
+import { studyFiles } from '../../../common/schemas/study/study.ts';
 import { StudyDatabase, studyDatabaseFile } from '../../../federation/server/study-database.ts';
 import { readNamedFile } from '../../../federation/server/study-files.ts';
 import { FlowerSteps } from '../../../workflows/studies/flower-steps.ts';
@@ -66,7 +66,7 @@ export async function flowerSteps(study: string, out: string, { context }: Invoc
   const initialAdapter = floatTensors(readSafetensorsFile(join(study, adapterFile)));
   if (
     terms.flower === undefined ||
-    decodeTerms(terms).mode !== 'steps' ||
+    terms.recipe.federation.mode !== 'steps' ||
     adapterHash(initialAdapter) !== terms.initialAdapter
   )
     throw new Failure(

@@ -1,13 +1,10 @@
 // Implements `cloister join`, with which a hospital takes part in a study. This process is the relay: it owns the socket and sees encrypted
 // messages, while the enclave process that it starts reads the data. The user approves the terms by their hash before any data is read.
 
-import { Failure } from '../../../common/base/failure.ts';
 import { expectServerAllowed } from '../../../security/channel/attestation-rule.ts';
-import type { CheckedInvitation } from '../../../security/channel/invitation.ts';
 import { jobOfAgreement } from '../../../workflows/runs/study-job.ts';
 import { describeWaitNote } from '../../../federation/coordinators/coordinator-status.ts';
 import type { HospitalEvent } from '../../../common/schemas/study/hospital-events.ts';
-import { confirmationCode } from '../../../common/schemas/study/key-code.ts';
 import { padWantedCode } from '../../../common/schemas/study/pad-use.ts';
 import { rowsUsed } from '../../../common/schemas/study/rows-used.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
@@ -15,69 +12,34 @@ import { usualThreads } from '../../../common/options/threads.ts';
 import { outsideHoursCode } from '../../../common/schemas/study/training-hours.ts';
 import { eventsOfFolder } from '../../../security/storage/study-events.ts';
 import { formatBytes, plural } from '../../../reports/format.ts';
-import { hospitalNameIn, withHospitalNames } from '../../../common/i18n/hospital-names.ts';
+import { withHospitalNames } from '../../../common/i18n/hospital-names.ts';
 import { StudyPermit } from '../../../workflows/runs/study-permit.ts';
 import type { Invocation } from '../invocation.ts';
 import { compareWithLocalOnly, describeCompared } from './local-only-command.ts';
 import { AccountLines } from './describe-account.ts';
-import { costBeforeApproval, printHospitalCost } from './describe-cost.ts';
+import { printHospitalCost } from './describe-cost.ts';
 import { describeMetrics } from '../train/describe-event.ts';
 import { describeRowsUsed, describeSentSteps } from './describe-rows-used.ts';
 import { probeGpu } from '../../../workflows/host/probes.ts';
 import { describeEgress } from '../data/egress-command.ts';
-import { describeTerms } from './describe-terms.ts';
 import { hospitalEvidence } from '../server/evidence-flags.ts';
 import { sentInStudy, takePart } from './run-hospital-process.ts';
 import { optionalText } from '../read-flags.ts';
 import { agreementOfFlags, agreementText, resumedAgreement, shieldingOf } from './join-agreement.ts';
+import { approve } from './join-approval.ts';
 import { logAnswers } from './join-answers.ts';
 import { describeHours } from './join-hours.ts';
 import { joinedStudy } from './joined-study.ts';
 import { confineJoin } from './join-confinement.ts';
 import { describeIssuedKeys, describeMembers } from './join-members.ts';
 import { createJoinProgress, describeEvaluation } from './join-progress.ts';
-import { agreeToSoftware, describeProof, describeSoftware, logAgreement } from './join-software.ts';
-import { confirmByHash } from './types-hash.ts';
+import { agreeToSoftware, describeProof, logAgreement } from './join-software.ts';
 import { withDatasets, type WithDatasets } from '../train/run-datasets.ts';
 import { sayCountStatus } from '../../../common/i18n/count-messages.ts';
 import { countLines, keptLines } from '../../../reports/describe-counts.ts';
-import { localDate, localTime, withLocalTimes } from '../../../reports/local-time.ts';
+import { localTime, withLocalTimes } from '../../../reports/local-time.ts';
 import { grantJson } from '../../../security/storage/key-grant.ts';
 import { isSealedStudy } from '../../hospital/folder-identity.ts';
-
-/** @throws Failure not-approved unless the user agrees to exactly these terms. */
-async function approve(checked: CheckedInvitation, folder: string, asked: Invocation): Promise<void> {
-  const { given, say } = asked;
-  const { invitation, officeKey, termsHash } = checked;
-  const approved = optionalText(given, 'approve');
-  if (approved === termsHash) return;
-  if (approved !== null)
-    throw new Failure(
-      'not-approved',
-      `The hash passed to --approve does not match this invitation’s terms. Review the terms again; their hash is ${termsHash}. No data was read or sent.`,
-    );
-  say([
-    ...describeTerms(invitation.terms, invitation),
-    ...(await costBeforeApproval(invitation, asked)),
-    `You       ${hospitalNameIn(invitation.terms, invitation.hospital)}, connecting to ${invitation.server}; the invitation expires on ${localDate(invitation.expiresAt)}`,
-    ...(await describeSoftware(folder, checked)),
-    `Signed by ${officeKey}`,
-    `Code      ${confirmationCode(officeKey)} (compare this confirmation code with the study office)`,
-    `Hash      ${termsHash}`,
-  ]);
-  const isTyped = await confirmByHash(
-    termsHash,
-    'Check that all 40 digits of the code match those that the study office reads to you.',
-    asked,
-  );
-  if (isTyped === true) return;
-  throw new Failure(
-    'not-approved',
-    isTyped === null
-      ? `No data was read or sent. To approve these terms, run the command again with --approve ${termsHash}`
-      : 'The terms were not approved. No data was read or sent.',
-  );
-}
 
 /**
  * Events about the current state of the connection. They are not shown when they are replayed from an earlier invocation of the command.
@@ -128,7 +90,7 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
       return describeEvaluation(event, terms);
     case 'contributed': {
       const examples = plural(event.examples, 'example', 'examples');
-      return !terms || decodeTerms(terms).mode !== 'split'
+      return !terms || terms.recipe.federation.mode !== 'split'
         ? `Round ${event.round}: sent a model update trained on ${examples}.`
         : `Round ${event.round}: the server trained on ${examples} from this hospital.`;
     }
@@ -222,7 +184,6 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   let [up, down] = [0, 0];
   let last: Extract<HospitalEvent, { kind: 'finished' }> | null = null;
   const heard: HospitalEvent[] = [];
-  const startedMs = context.nowMs();
   const describe = (event: HospitalEvent): string | null => {
     if (event.kind === 'evaluation' && validates)
       return `Results on all of this hospital’s rows: ${describeMetrics(event.metrics)}`;
@@ -231,15 +192,15 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   };
   const progress = createJoinProgress();
   const account = new AccountLines(checked.invitation);
-  const show = (event: HospitalEvent, atMs: number): void => {
-    if (atMs >= startedMs) asked.say(progress(event, atMs));
+  const show = (event: HospitalEvent, atMs: number, isReplayed = false): void => {
+    if (!isReplayed) asked.say(progress(event, atMs));
     // These events serve only the progress lines, and are not part of the `--json` output.
     if (event.kind === 'working') return;
     heard.push(event);
     if (event.kind === 'finished') last = event;
     // Each start checks the pad books again, and there may be a further one by now.
     const isAboutPads = event.kind === 'warning' && event.code === 'pad-book-small';
-    const isPast = atMs < startedMs && (transientEventKinds.has(event.kind) || isAboutPads);
+    const isPast = isReplayed && (transientEventKinds.has(event.kind) || isAboutPads);
     const count = event.kind === 'count' && event.count.training !== 'begun' ? event.count : null;
     if (count && (count.pooled ?? count.feasibility)) asked.say(countLines(withHospitalNames(terms, count), terms));
     const line = account.after(event) ?? describe(withHospitalNames(terms, event));

@@ -2,7 +2,7 @@
 // `join` often runs for hours with its output in a log.
 
 import type { HospitalEvent } from '../../../common/schemas/study/hospital-events.ts';
-import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
+import type { StudyTerms } from '../../../common/schemas/study/study.ts';
 import { formatCount, formatWholePercent } from '../../../reports/format.ts';
 import { describeMetrics } from '../train/describe-event.ts';
 import { describeLeft } from '../train/describe-progress.ts';
@@ -54,7 +54,7 @@ export function createJoinProgress(): (event: HospitalEvent, atMs: number) => st
 /** Formats an evaluation, and says whose rows it was measured on. */
 export function describeEvaluation(event: Extract<HospitalEvent, { kind: 'evaluation' }>, terms?: StudyTerms): string {
   // In split training, the server evaluates on the validation sets of all hospitals.
-  const isSplit = terms !== undefined && decodeTerms(terms).mode === 'split';
+  const isSplit = terms !== undefined && terms.recipe.federation.mode === 'split';
   const whose = isSplit && event.split === 'validation' ? 'all hospitals’' : 'this hospital’s';
   return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, on ${whose} ${event.split} set: ${describeMetrics(event.metrics)}`;
 }

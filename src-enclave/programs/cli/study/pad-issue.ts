@@ -3,7 +3,6 @@
 import { basename } from 'node:path';
 import { hospitalNameIn } from '../../../common/i18n/hospital-names.ts';
 import { everyoneIn } from '../../../common/schemas/study/count-terms.ts';
-import { decodeTerms } from '../../../common/schemas/study/study.ts';
 import { readOfficeFolder } from '../../../federation/server/office-folder.ts';
 import { padSizesOf } from '../../../ml/recipe/pad-need.ts';
 import { formatBytes } from '../../../reports/format.ts';
@@ -40,7 +39,7 @@ export async function issuePads(study: string, target: string, asked: Invocation
   const data = terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"';
   const warnings = [
     size === null &&
-      decodeTerms(terms).mode === 'split' &&
+      terms.recipe.federation.mode === 'split' &&
       'This size does not include hidden states. If a hospital runs out, it waits for a further book.',
   ].filter((warning) => warning !== false);
   print({ ...made, halfBytes, ...(warnings.length > 0 && { warnings }) }, [

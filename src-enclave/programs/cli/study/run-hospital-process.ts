@@ -9,7 +9,7 @@ import { startHospital, type HospitalProcessOptions } from '../../../workflows/h
 import { PermittedHospital, type Permit } from '../../../workflows/host/permitted-hospital.ts';
 import { openAuditLog, type AuditLog } from '../../../security/ledger/audit-log.ts';
 import { EgressLog, egressOf, type CountedBytes } from '../../../security/ledger/egress.ts';
-import type { HospitalEvent } from '../../../common/schemas/study/hospital-events.ts';
+import type { EventListener } from '../../../common/schemas/study/hospital-events.ts';
 import { leavingJobSchema } from '../../../common/schemas/study/hospital-job.ts';
 import type { AcceleratorChoice } from '../../../workflows/runs/compute/shielded-engine.ts';
 import { printable } from '../invocation.ts';
@@ -23,8 +23,7 @@ export type TakePartOptions = Pick<
   HospitalProcessOptions,
   'job' | 'grantKey' | 'onBytes' | 'onAnswer' | 'makeEvidence'
 > & {
-  /** Receives each event and its time. Events replayed from an earlier invocation keep their original `atMs`. */
-  readonly onEvent: (event: HospitalEvent, atMs: number) => void;
+  readonly onEvent: EventListener;
   /** The permission to use a registered dataset. Null if the rows come from a file. */
   readonly permit: Permit | null;
   readonly study: string;

@@ -157,7 +157,7 @@ function padBookAdvice(path: string, terms: StudyTerms): readonly string[] {
   const [usualRows, manyRows] = statedRows(terms);
   const [usual, large] = [usualRows, manyRows].map((rows) => `${padSizesOf(terms, rows).suggested / 1e6}MB`);
   const command = `Create each party’s folder with its pad book: cloister pad issue ${shellWord(path)} DRIVE --size ${usual}`;
-  if (decodeTerms(terms).mode === 'split')
+  if (terms.recipe.federation.mode === 'split')
     return [command, 'Add the size of that hospital’s hidden states, which cloister simulate --method split reports.'];
   const margin =
     'That size allows for up to twice the estimated traffic. A hospital that runs out waits for a further book.';

@@ -4,7 +4,7 @@ import { minContributors } from '../contributors.ts';
 import { countAwaited, isCalledOff } from '../counts.ts';
 import type { Ending } from '../standing.ts';
 import type { StudyProgress, StudyState, StudyView } from '../study-record.ts';
-import { decodeTerms, type StudyTerms } from '../study.ts';
+import type { StudyTerms } from '../study.ts';
 import { outsideHoursCode } from '../training-hours.ts';
 import type { AccountState, Action, Deadline, HospitalAccount, HospitalCause, HospitalStep } from './account-types.ts';
 import { rowsInModel } from './rows-in-model.ts';
@@ -120,7 +120,7 @@ function phaseCause({ terms, progress }: HospitalSource, nowMs: number): Hospita
   if (phase === 'server-training' || phase === 'waiting-result') return { kind: phase };
   if (phase !== 'training') return { kind: 'waiting-round' };
   // With secure aggregation, a hospital that has trained its round reports nothing until the others are ready.
-  if (decodeTerms(terms).mode !== 'steps' && steps > 0 && step === steps) return { kind: 'waiting-result' };
+  if (terms.recipe.federation.mode !== 'steps' && steps > 0 && step === steps) return { kind: 'waiting-result' };
   return { kind: nowMs - lastReportMs > quietMs ? 'quiet' : 'training' };
 }
 
@@ -152,7 +152,7 @@ function deadlineOf(source: HospitalSource, cause: HospitalCause): Deadline {
   const atMs = cause.kind === 'waits' ? (progress.waiting?.deadlineMs ?? null) : progress.deadlineMs;
   const deadline = deadlineAt(terms, trainersOf(source), atMs);
   const { deadlineSeconds: seconds, deadlineFactor, minimumHospitals: minimum } = terms;
-  const isOfSteps = decodeTerms(terms).mode === 'steps' && cause.kind !== 'waits' && deadline.kind !== 'needs-all';
+  const isOfSteps = terms.recipe.federation.mode === 'steps' && cause.kind !== 'waits' && deadline.kind !== 'needs-all';
   if (!isOfSteps) return deadline;
   return seconds === null
     ? { kind: 'none' }

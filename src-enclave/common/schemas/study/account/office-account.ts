@@ -6,7 +6,7 @@ import { isCalledOff, pendingCount } from '../counts.ts';
 import type { OfficeRecord } from '../office-record.ts';
 import type { OfficeHospital, OfficeView } from '../office.ts';
 import type { Ending } from '../standing.ts';
-import { decodeTerms, type StudyTerms } from '../study.ts';
+import type { StudyTerms } from '../study.ts';
 import type { AccountState, Action, OfficeAccount, OfficeCause, OfficeStep } from './account-types.ts';
 import {
   deadlineAt,
@@ -46,7 +46,7 @@ function inferredCause(terms: StudyTerms, view: OfficeView): Ending['cause'] {
   if (view.rounds >= terms.recipe.federation.rounds) return 'completed';
   if (lastingShortage(terms, trainersIn(view)) === null) return 'office';
   // The sentence says nothing about the end while counts are pending, and never did in a split study.
-  return pendingCount(view.counts) !== undefined || decodeTerms(terms).mode === 'split' ? 'departure' : 'office';
+  return pendingCount(view.counts) !== undefined || terms.recipe.federation.mode === 'split' ? 'departure' : 'office';
 }
 
 function endingOf(terms: StudyTerms, view: OfficeView): Ending | null {
