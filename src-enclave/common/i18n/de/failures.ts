@@ -6,6 +6,8 @@ import { acceleratorFailures } from './accelerator-failures.ts';
 import { adapterFailures } from './adapter-failures.ts';
 import { backupFailures } from './backup-failures.ts';
 import { consentReadingFailures } from './consent-reading-failures.ts';
+import { consortiumFailures } from './consortium-failures.ts';
+import { sumFailures } from './sum-failures.ts';
 import { hospitalFailures } from './hospital-failures.ts';
 import { hubFailures } from './hub-failures.ts';
 import { officeFailures } from './office-failures.ts';
@@ -37,5 +39,7 @@ export const failures: Translation<typeof english> = {
   ...storageFailures,
   ...hospitalFailures,
   ...officeFailures,
+  ...sumFailures,
+  ...consortiumFailures,
   ...sharedFailures,
 };

@@ -29,6 +29,8 @@ import { consentReading, consentReadingNotes } from './consent-reading.ts';
 import { comparison } from './comparison.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
+import { consortium } from './consortium.ts';
+import { shortTerms } from './short-terms.ts';
 import { consentShare } from './consent-share.ts';
 import { controls } from './controls.ts';
 import { cost } from './cost.ts';
@@ -67,6 +69,8 @@ export const de: Texts<Catalogue> = {
   consentReading,
   contributors,
   members,
+  consortium,
+  shortTerms,
   consentShare,
   controls,
   cost,

@@ -1,0 +1,3 @@
+// The German error messages about a consortium’s offers and known hospitals.
+
+export const consortiumFailures = {};

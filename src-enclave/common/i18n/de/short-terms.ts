@@ -1,0 +1,3 @@
+// The German short table of a study’s terms.
+
+export const shortTerms = {};

@@ -1,0 +1,3 @@
+// The German error messages about sums that could be subtracted from those of another study.
+
+export const sumFailures = {};
