@@ -15,6 +15,7 @@ const layers: readonly (readonly string[])[] = [
   ['security/attestation', 'security/privacy', 'security/confinement'],
   ['security/ledger', 'security/storage', 'security/channel'],
   ['security/secagg'],
+  ['security/consortium'],
   ['data/{readers,identifiers,rows,forms,import}'],
   ['data/registry'],
   ['ml/tensor'],

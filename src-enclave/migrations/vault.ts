@@ -266,4 +266,6 @@ export const migrations: readonly Migration[] = [
   create table replaced_file (content text primary key) without rowid;
 `,
   },
+  // The hospital's identity, and its consortia (registry/member-book.ts).
+  { version: 24, sql: 'create table member_book (id integer primary key check (id = 1), body text not null);' },
 ];

@@ -25,6 +25,7 @@ import {
 } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { catalogues } from '../../src-enclave/common/i18n/server-catalogues.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 
 const names = (...lines: readonly string[]): readonly string[] => lines.flatMap((line) => line.split(' '));
 
@@ -170,7 +171,10 @@ describe('the server’s bundle', () => {
   ])('runs %s to completion, with the arguments of the init process', async (_name, changes) => {
     const hospitals = ['ash', 'birch'];
     const study = await makeStudyOnDisk(temporaryFolder(), { hospitals, ...changes });
-    const file = await writeForOperator(readOfficeFolder(study.study), 'ws://127.0.0.1:1', simulatedPolicy);
+    const file = expectDefined(
+      await writeForOperator(readOfficeFolder(study.study), 'ws://127.0.0.1:1', simulatedPolicy),
+      'server file',
+    );
     const machine = { serve: basename(file), evidence: 'tpm', address: 'dhcp', metricsPort: 9100 };
     const ofInit = commandOf(readMachineFile(Buffer.from(JSON.stringify(machine))), join(study.folder, 'state'));
     // Later flags replace earlier ones.

@@ -1,6 +1,7 @@
 // Locates the user's data folder: $CLOISTER_HOME if it is set, otherwise the platform's folder for application data. Its subfolders are
 // `models`, `runs`, `downloads` (partial downloads), `exports`, `app` (settings, activity and log), `studies`, `offices` (studies created
-// in the app), `ledger` (the audit log), `pads` (where the user may put pad books) and `vault` (encrypted datasets and records).
+// in the app), `simulated-members` (the identities of simulated hospitals), `ledger` (the audit log), `pads` (where the user may put pad
+// books) and `vault` (encrypted datasets and records).
 
 import { join } from 'node:path';
 
@@ -28,6 +29,7 @@ type DataFolders = {
   readonly app: string;
   readonly studies: string;
   readonly offices: string;
+  readonly simulatedMembers: string;
   readonly ledger: string;
   readonly pads: string;
   readonly vault: string;
@@ -42,6 +44,7 @@ export function dataFolders(root: string): DataFolders {
     app: join(root, 'app'),
     studies: join(root, 'studies'),
     offices: join(root, 'offices'),
+    simulatedMembers: join(root, 'simulated-members'),
     ledger: join(root, 'ledger'),
     pads: join(root, 'pads'),
     vault: join(root, 'vault'),

@@ -21,7 +21,7 @@ import { invoke, notify } from './contract.ts';
 import { formReviewCalls } from './form-review-calls.ts';
 import { chatCalls, tuningCalls } from './generation-calls.ts';
 import { costCall, ownWeightsSchema } from '../schemas/study/study-cost.ts';
-import { sealedBytesSchema } from '../schemas/study/hospital-events.ts';
+import { sealedBytesSchema, timedEventSchema } from '../schemas/study/hospital-events.ts';
 import {
   auditCalls,
   backupRequestSchema,
@@ -35,7 +35,6 @@ import {
 import { backupContentsSchema } from '../schemas/datasets/backup-contents.ts';
 import { enclaveLabelCalls } from './label-calls.ts';
 import { enclavePaperCalls } from './paper-calls.ts';
-import { timedEventSchema } from '../schemas/study/hospital-events.ts';
 import { importIdSchema, importViewSchema } from '../schemas/datasets/import-view.ts';
 import { textLengthsSchema } from '../schemas/datasets/text-lengths.ts';
 import {
@@ -79,6 +78,7 @@ import { exportedAs } from '../schemas/results/export-formats.ts';
 import { comparisonCalls } from './comparison-calls.ts';
 import { runCalls } from './run-calls.ts';
 import { loadedListSchema } from '../schemas/datasets/data-view.ts';
+import { memberQuestionSchema } from '../schemas/study/known-members.ts';
 
 const id = z.object({ id: runIdSchema });
 const study = z.object({ id: studyIdSchema });
@@ -184,6 +184,8 @@ export const enclaveContract = {
     ),
     /** Returns the grant of the key that seals the study's folder, encrypted in the same way. */
     grantKey: invoke(study.extend({ publicKey: z.string() }), z.object({ sealed: z.string() })),
+    /** Implements `MemberKeeper` for the study's process. */
+    askMember: invoke(study.extend({ question: memberQuestionSchema }), z.string()),
     /** This call and those after it implement `Permit` (host/permitted-hospital.ts) for the study's registered dataset. */
     beginData: invoke(study.extend({ isCompared: z.boolean() }), z.void()),
     askPermit: invoke(

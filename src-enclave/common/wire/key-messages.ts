@@ -21,6 +21,8 @@ export const memberKeySchema = z.strictObject({
   seal: key,
   /** A signature with the key from the hospital's invitation. The study office can make it too, but the server cannot. */
   proof: base64Of(160),
+  /** The hospital's lasting identity and its signature over these keys, if the terms have `consortium`. */
+  identity: z.strictObject({ key, signature: base64Of(64) }).optional(),
 });
 export type MemberKey = z.infer<typeof memberKeySchema>;
 

@@ -12,6 +12,7 @@ import { dateUnknownWithdrawals } from './history/missing-withdrawals.ts';
 import { bookmarkOf, historyUnknownSince } from './history/stored-history.ts';
 import { openHospitalData } from './hospital-data.ts';
 import { openReconciledLog } from './history/reconciled-log.ts';
+import { storedBook } from './member-book.ts';
 import { DatasetRegistry } from './datasets.ts';
 
 /** @throws The same failures as `copyVault`. */
@@ -42,6 +43,7 @@ export async function restoreBackup(dataRoot: string, from: string, passphrase: 
   try {
     if (bookmark !== null && contents.createdAtMs !== undefined)
       dateUnknownWithdrawals(vault, Date.parse(bookmark.at), contents.createdAtMs);
+    await storedBook(vault).update((book) => ({ ...book, restoredAtMs: nowMs() }));
     await data.log.append({ action: 'data.restored', role: 'steward', outcome: 'done' });
     return {
       ...contents,

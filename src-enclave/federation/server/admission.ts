@@ -14,6 +14,7 @@ import { expectAttestedHospital } from './hospital-evidence.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
+import type { Card } from '../../common/schemas/study/consortium.ts';
 
 type Device = {
   /** The public key of the peer's device, as 64 hexadecimal digits. */
@@ -25,6 +26,7 @@ export type AdmittedHospital = Device & {
   /** A random id that the hospital's process generated. */
   readonly process: string;
   readonly validates?: true | undefined;
+  readonly card?: Card | undefined;
 };
 /** The study office has no hospital's name. */
 export type Admitted = AdmittedHospital | (Device & { readonly hospital: null });
@@ -90,6 +92,7 @@ export class Admission {
       enrolmentSecret,
       process: claim.process,
       validates: claim.validates,
+      card: claim.card,
     };
   }
 

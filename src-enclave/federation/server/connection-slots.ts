@@ -4,17 +4,18 @@
 type Stage = 'silent' | 'handshaking' | 'admitted';
 
 export class ConnectionSlots<Connection> {
-  readonly #limit: number;
+  readonly #limit: () => number;
   /** The open connections, oldest first. */
   readonly #stages = new Map<Connection, Stage>();
 
-  constructor(limit: number) {
+  /** @param limit Returns the current limit, which grows with the server's studies. */
+  constructor(limit: () => number) {
     this.#limit = limit;
   }
 
   /** Adds a connection. Returns the one that must be closed to stay within the limit, which may be the new one, or null. */
   open(connection: Connection): Connection | null {
-    const isFull = this.#stages.size >= this.#limit;
+    const isFull = this.#stages.size >= this.#limit();
     const displaced = isFull ? (this.#oldest('silent') ?? this.#oldest('handshaking') ?? connection) : null;
     this.#stages.set(connection, 'silent');
     if (displaced !== null) this.close(displaced);

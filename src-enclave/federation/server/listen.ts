@@ -12,7 +12,7 @@ import { ConnectionSlots } from './connection-slots.ts';
 import { createMetrics, type ServerMetrics } from './metrics.ts';
 import { socketPipe } from './socket-pipe.ts';
 import type { ServerLog } from './server-log.ts';
-import type { StudyServer } from './study-server.ts';
+import type { ConsortiumServer } from './consortium-server.ts';
 import { maxWireBytes } from '../../security/channel/records.ts';
 
 const pingMs = 20_000;
@@ -24,12 +24,11 @@ const fullCode = 1013;
 export type Address = { readonly host: string; readonly port: number };
 
 export type ListenOptions = {
-  readonly server: StudyServer;
+  readonly server: Pick<ConsortiumServer, 'serve' | 'trouble' | 'isFinished' | 'maxConnections' | 'facts'>;
   readonly address: Address;
   readonly metricsAddress: Address | null;
   readonly tls: { readonly cert: Buffer; readonly key: Buffer } | null;
   readonly version: string;
-  readonly maxConnections: number;
   readonly log: ServerLog;
 };
 
@@ -65,7 +64,7 @@ const codeOf = (error: unknown): string =>
 /** @throws Failure option-invalid if the server cannot listen on an address. */
 export async function listen(options: ListenOptions): Promise<Listening> {
   const { server, tls, version, log } = options;
-  const metrics = createMetrics(() => server);
+  const metrics = createMetrics(() => server.facts());
   const answer = (request: IncomingMessage, response: ServerResponse): void => {
     if (request.method !== 'GET' || request.url !== '/health') return void response.writeHead(404).end();
     const { trouble, isFinished } = server;
@@ -84,10 +83,9 @@ export async function listen(options: ListenOptions): Promise<Listening> {
   sockets.on('error', () => {});
   sockets.on('connection', (socket: WebSocket) => void serve(socket));
 
-  const { maxConnections } = options;
-  const slots = new ConnectionSlots<WebSocket>(maxConnections);
+  const slots = new ConnectionSlots<WebSocket>(() => server.maxConnections);
   const turnAway = (socket: WebSocket): void => {
-    const code = 'too-many-connections';
+    const [code, { maxConnections }] = ['too-many-connections', server];
     metrics.onEnd(code);
     log('connection-refused', { code, hospital: null, limit: maxConnections });
     socket.close(fullCode, `${code} ${maxConnections}`);

@@ -2,7 +2,7 @@
 // process metrics keep their usual names, so that generic Node dashboards work.
 
 import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
-import type { StudyServer } from './study-server.ts';
+import type { ConsortiumServer } from './consortium-server.ts';
 
 export type ServerMetrics = {
   readonly text: () => Promise<string>;
@@ -11,12 +11,12 @@ export type ServerMetrics = {
   readonly onEnd: (code: string) => void;
 };
 
-type Facts = ReturnType<StudyServer['facts']>;
+type Facts = ReturnType<ConsortiumServer['facts']>[number];
 
 /** Gauges whose names look like counters. promtool rejects them, and other metrics give the same information by type. */
 const misnamed = ['nodejs_active_resources_total', 'nodejs_active_handles_total', 'nodejs_active_requests_total'];
 
-export function createMetrics(server: () => StudyServer): ServerMetrics {
+export function createMetrics(studies: () => readonly Facts[]): ServerMetrics {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
   for (const name of misnamed) registry.removeSingleMetric(name);
@@ -37,9 +37,11 @@ export function createMetrics(server: () => StudyServer): ServerMetrics {
     const reading = new Gauge({
       name,
       help,
+      labelNames: ['study'],
       registers: [],
       collect() {
-        this.set(read(server().facts()));
+        this.reset();
+        for (const facts of studies()) this.set(facts.labels, read(facts));
       },
     });
     registry.registerMetric(reading);
@@ -48,10 +50,11 @@ export function createMetrics(server: () => StudyServer): ServerMetrics {
     const counter = new Counter({
       name,
       help: `${help} since the start of this process.`,
+      labelNames: ['study'],
       registers: [],
       collect() {
         this.reset();
-        this.inc(read(server().facts()));
+        for (const facts of studies()) this.inc(facts.labels, read(facts));
       },
     });
     registry.registerMetric(counter);
@@ -84,11 +87,11 @@ export function createMetrics(server: () => StudyServer): ServerMetrics {
   const awaited = new Gauge({
     name: 'cloister_hospital_awaited',
     help: '1 for each hospital that the current round or step is waiting for.',
-    labelNames: ['hospital'],
+    labelNames: ['study', 'hospital'],
     registers: [],
     collect() {
       this.reset();
-      for (const hospital of server().facts().awaited) this.set({ hospital }, 1);
+      for (const facts of studies()) for (const hospital of facts.awaited) this.set({ ...facts.labels, hospital }, 1);
     },
   });
   registry.registerMetric(awaited);

@@ -139,7 +139,10 @@ export function expectInvitable(terms: StudyTerms, hospital: string, validates =
 
 export function invitationOf(
   { terms, studySecret, office }: OfficeFolder,
-  given: Pick<InvitationBody, 'hospital' | 'server' | 'policy' | 'authority' | 'validates'> & { readonly days: number },
+  given: Pick<InvitationBody, 'hospital' | 'server' | 'policy' | 'authority' | 'validates'> & {
+    readonly days: number;
+    readonly isOffer?: true;
+  },
 ): { readonly text: string; readonly expiresAt: string } {
   if (office === null) throw officeLocked();
   const { days, ...invitation } = given;
@@ -163,11 +166,15 @@ export async function awaitValidator(folder: OfficeFolder, hospital: string, exp
   await writeFileAtomically(join(folder.path, validatorsFile), `${JSON.stringify(all)}\n`);
 }
 
-/** Saves the server's address and attestation policy, and writes the file for the server's operator. @returns The path of that file. */
-export async function writeForOperator(folder: OfficeFolder, server: string, policy: string): Promise<string> {
+/**
+ * Saves the server's address and attestation policy, and writes the file for the server's operator.
+ * @returns The path of that file, or null for a study that is submitted to a running server.
+ */
+export async function writeForOperator(folder: OfficeFolder, server: string, policy: string): Promise<string | null> {
   const { path, terms, officeKey } = folder;
   await writeFileAtomically(join(path, studyFiles.server), `${server}\n`);
   await writeFileAtomically(join(path, studyFiles.policy), policy);
+  if (terms.consortium?.isSubmitted) return null;
   const file = join(await sendFolder(path), `${terms.id}${serverFileSuffix}`);
   const { initialAdapter } = readStudyFiles(path);
   const secret = Buffer.from(folder.studySecret).toString('hex');

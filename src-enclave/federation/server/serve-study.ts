@@ -1,34 +1,25 @@
-// Implements `cloister serve`: starts the server of one study from its files and opens its sockets.
+// Implements `cloister serve`: starts a consortium's server from the files of its first study, and opens its sockets.
 
-import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { productVersion } from '../../common/base/assets.ts';
-import { systemClock } from '../../common/base/clock.ts';
-import { asFailure, Failure } from '../../common/base/failure.ts';
-import { takeFolder } from '../../common/base/folder-lock.ts';
-import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { approvesSoftware } from '../../security/attestation/context.ts';
 import { encodeEvidence } from '../../security/channel/evidence-message.ts';
 import { expectPrimitives } from '../../security/channel/self-test.ts';
 import { serverSigner } from '../../security/channel/server-identity.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { noPolicy } from '../../common/schemas/study/unattested.ts';
-import type { ServerLayersWork } from './server-layers.ts';
-import { type ProviderOptions } from './evidence/provider.ts';
+import { ConsortiumServer } from './consortium-server.ts';
+import type { ProviderOptions } from './evidence/provider.ts';
 import { listen, type Address } from './listen.ts';
-import type { ServerLog } from './server-log.ts';
+import type { StudyHosting } from './open-study.ts';
 import { readNamedFile, type StudyFiles } from './study-files.ts';
 import { policyFacts } from './study-policy.ts';
-import { StudyServer } from './study-server.ts';
-import type { StudyServerOptions } from './study-server-options.ts';
-import { statusFileName, statusFileText } from '../../common/ipc/status-file.ts';
+import type { StudyServer } from './study-server.ts';
 import { openProvider } from './evidence/open-provider.ts';
-import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 
 const statusEveryMs = 2000;
 
-type ServeOptions = {
+type ServeOptions = Pick<StudyHosting, 'pads' | 'log' | 'openServerLayers'> & {
   /** The contents of the server file or of the study's folder. */
   readonly files: StudyFiles;
   readonly policyBytes: Uint8Array;
@@ -39,18 +30,15 @@ type ServeOptions = {
   readonly address: Address;
   readonly metricsAddress: Address | null;
   readonly tls: { readonly cert: string; readonly key: string } | null;
-  readonly pads: string | null;
-  readonly log: ServerLog;
-  readonly openServerLayers: (terms: StudyTerms, state: string) => Promise<OpenServerLayers>;
 };
-
-export type OpenServerLayers = ServerLayersWork & { readonly close: () => Promise<void> };
 
 export type Serving = {
   readonly terms: StudyTerms;
   readonly address: Address;
   readonly metricsAddress: Address | null;
+  /** The server of the first study. */
   readonly server: StudyServer;
+  readonly consortium: ConsortiumServer;
   /** Shuts down in order: it stops accepting connections, notifies all peers, and then closes the state on disk. */
   readonly close: () => Promise<void>;
 };
@@ -72,7 +60,7 @@ async function evidenceMaker({
   policyBytes,
   evidence,
   provider: providerOptions,
-}: ServeOptions): Promise<StudyServerOptions['makeEvidence']> {
+}: ServeOptions): Promise<StudyHosting['makeEvidence']> {
   const { terms, studySecret } = files;
   if (terms.unattested) {
     if (evidence === null && Buffer.from(noPolicy).equals(policyBytes)) return serverSigner(studySecret);
@@ -94,99 +82,39 @@ async function evidenceMaker({
   return async (reportData) => encodeEvidence(await provider.make(reportData));
 }
 
-/** Logs the hospitals that need a pad book. @throws Failure pad-unusable if no hospital could ever connect. */
-async function checkPads(server: StudyServer, { files, pads, log }: ServeOptions): Promise<void> {
-  if (server.isFinished) return;
-  if (files.terms.waitsForPads && pads === null) throw failureFor('pad-unusable', 'padsNeededToServe');
-  for (const [hospital, { kind }] of await server.padShortages()) log('pad-book-needed', { hospital, reason: kind });
-}
-
 /** @throws Failure for any problem that the operator can fix. */
 export async function serveStudy(options: ServeOptions): Promise<Serving> {
   expectPrimitives();
-  const { files, policyBytes, state, log } = options;
-  const { terms, initialAdapter, studySecret, officeKey } = files;
+  const { files, policyBytes, address, metricsAddress, log } = options;
+  if (files.terms.consortium?.isSubmitted)
+    throw new Failure(
+      'option-invalid',
+      'The study office submits this study to its consortium’s server. Start that server with the file of the first study.',
+    );
   const tls = options.tls && {
     cert: readNamedFile(options.tls.cert, 'a TLS certificate'),
     key: readNamedFile(options.tls.key, 'the TLS certificate’s private key'),
   };
   const makeEvidence = await evidenceMaker(options);
-  try {
-    mkdirSync(state, { recursive: true, mode: 0o700 });
-  } catch (error) {
-    throw asFailure(error, `creating ${state}`, 'restart the server');
-  }
-  const lock = await takeFolder(state, 'Another server is using this state folder. Stop that server first.', 15_000);
-  let serverLayers: OpenServerLayers | null = null;
-  try {
-    serverLayers = terms.recipe.federation.mode !== 'split' ? null : await options.openServerLayers(terms, state);
-    const server = StudyServer.open({
-      terms,
-      initialAdapter,
-      policyBytes,
-      studySecret,
-      officeKey,
-      folder: state,
-      padsFolder: options.pads,
-      makeEvidence,
-      clock: systemClock,
-      log,
-      serverLayers,
-    });
-    await checkPads(server, options).catch((error: unknown) => {
-      server.close();
+  const server = await ConsortiumServer.open({ ...options, files: { ...files, policyBytes }, makeEvidence });
+  const listening = await listen({ server, address, metricsAddress, tls, version: productVersion(), log }).catch(
+    async (error: unknown) => {
+      await server.close();
       throw error;
-    });
-    const listening = await listen({
-      server,
-      address: options.address,
-      metricsAddress: options.metricsAddress,
-      tls,
-      version: productVersion(),
-      maxConnections: 2 * everyoneIn(terms).length + 64,
-      log,
-    }).catch((error: unknown) => {
-      server.close();
-      throw error;
-    });
-    const { policy } = server.view();
-    if (policy !== null && Date.parse(policy.validUntil) < Date.now())
-      log('policy-expired', { version: policy.version, validUntil: policy.validUntil });
-    const writeStatus = (): void => {
-      void server.recheckDisk();
-      server.announceWaiting();
-      const { isFinished } = server;
-      const status = { role: 'server', sentence: server.status(), isFinished, hospitals: hospitalsOf(server) } as const;
-      const text = statusFileText(process.pid, new Date(), status);
-      writeFileAtomically(join(state, statusFileName), text).catch(() => {});
-    };
-    writeStatus();
-    const timer = setInterval(writeStatus, statusEveryMs);
-    return {
-      terms,
-      address: listening.address,
-      metricsAddress: listening.metricsAddress,
-      server,
-      close: async () => {
-        clearInterval(timer);
-        await listening.close();
-        server.close();
-        await serverLayers?.close();
-        lock.release();
-      },
-    };
-  } catch (error) {
-    await serverLayers?.close();
-    lock.release();
-    throw error;
-  }
-}
-
-function hospitalsOf(server: StudyServer) {
-  const rows = server.reportedRowCounts();
-  return server.hospitals().map(({ lastHeardMs, ...hospital }) => ({
-    ...hospital,
-    rows: rows.get(hospital.hospital),
-    lastHeard: lastHeardMs === null ? null : new Date(lastHeardMs).toISOString(),
-  }));
+    },
+  );
+  server.tick();
+  const timer = setInterval(() => server.tick(), statusEveryMs);
+  return {
+    terms: files.terms,
+    address: listening.address,
+    metricsAddress: listening.metricsAddress,
+    server: server.first.server,
+    consortium: server,
+    close: async () => {
+      clearInterval(timer);
+      await listening.close();
+      await server.close();
+    },
+  };
 }

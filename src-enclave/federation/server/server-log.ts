@@ -14,6 +14,7 @@ export const logLevels = {
   'hospital-disconnected': 'info',
   'hospital-added': 'info',
   'office-order': 'info',
+  'study-submitted': 'info',
   'state-saved-again': 'info',
   'layers-opened': 'info',
   'engine-fallback': 'warn',
@@ -26,6 +27,7 @@ export const logLevels = {
   'pad-book-needed': 'warn',
   'policy-expired': 'error',
   'state-not-saved': 'error',
+  'study-not-opened': 'error',
   'training-failed': 'error',
 } as const satisfies Readonly<Record<string, 'info' | 'warn' | 'error'>>;
 type LogEvent = keyof typeof logLevels;

@@ -5,6 +5,7 @@ import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import type { ServerLayersWork } from './server-layers.ts';
 import type { ServerLog } from './server-log.ts';
+import type { Card } from '../../common/schemas/study/consortium.ts';
 
 export type StudyServerOptions = {
   readonly terms: StudyTerms;
@@ -21,6 +22,8 @@ export type StudyServerOptions = {
   readonly padsFolder: string | null;
   /** Produces an attestation evidence message that is bound to 64 bytes of report data. */
   readonly makeEvidence: (reportData: Uint8Array) => Promise<Uint8Array>;
+  /** Stores the card of an admitted hospital for the consortium's further studies. */
+  readonly onCard?: (card: Card) => Promise<void>;
   readonly clock: Clock;
   readonly log: ServerLog;
   /** The server's layers in a split study. Null if the hospitals do the training. */

@@ -145,6 +145,15 @@ export class StudyServer {
     return this.#saving.trouble;
   }
 
+  get hospitalCount(): number {
+    return this.#database.hospitals().length;
+  }
+
+  /** True if the hospital could still join with an invitation. */
+  awaitsEnrolment(hospital: string): boolean {
+    return !this.#admission.isTaken(hospital) && (!this.isFinished || this.#counts.validates(hospital));
+  }
+
   /** If saving has failed, checks whether it works again. */
   recheckDisk = async (): Promise<void> => await this.#saving.expectWritable().catch(() => {});
 
@@ -251,6 +260,8 @@ export class StudyServer {
         this.#presence.close(hospital);
       }
       onAdmitted();
+      if (hospital !== null && session.peer.card?.hospital === hospital)
+        await this.#options.onCard?.(session.peer.card);
       const isPadded = hospital !== null && this.#options.terms.channel === 'pad';
       const openPad = isPadded
         ? async (request: PadRequest | null) => (pad = await this.#pads.open(hospital, request))

@@ -57,7 +57,20 @@ const sealedModelGroup: FlagGroup = ['A model that only the study office may tak
 
 export const simulateFlags = groupsOf(commandOptions.simulate);
 export const trainFlags = groupsOf(commandOptions.train);
-export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, newOfficeKeyGroup, [
+export const byFileFlag: Flag = [
+  '--by-file <names>',
+  'hospitals that get an invitation file instead of an offer, such as one that has lost its identity',
+];
+const furtherStudyGroup: FlagGroup = [
+  'A further study of a consortium:',
+  [
+    '--after <folder>',
+    'an earlier study, whose office key and hospitals this one keeps; without --server, it is submitted to the same server',
+  ],
+  byFileFlag,
+];
+
+export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, furtherStudyGroup, newOfficeKeyGroup, [
   'Withdrawal check:',
   passphraseFlag,
   allowWithdrawnFlag,

@@ -50,6 +50,7 @@ import { studyTestRows } from './studies/study-rows.ts';
 import { createStudyService } from './studies/study-service.ts';
 import { embeddedModels } from '../../ml/model/built-in.ts';
 import { storedHistory } from '../../workflows/runs/release/withdrawals.ts';
+import { storedBook } from '../../data/registry/member-book.ts';
 
 type RunSimulation = (options: SimulateOptions, signal: AbortSignal, parts: SimulationParts) => AsyncIterable<RunEvent>;
 
@@ -228,6 +229,7 @@ async function openEnclave(
   const exports = createRunExports({ files, surroundings, runs, openDataset: hospital.open, records });
   const pads = openPads(dataRoot);
   const studies = createStudyService({
+    storedBook: () => storedBook(hospital.vault.expectOpen().vault),
     dataRoot,
     openDataset: hospital.open,
     folderKey: hospital.folderKey,

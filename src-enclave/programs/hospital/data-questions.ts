@@ -15,11 +15,26 @@ import { loadGranted } from '../../data/registry/stored-rows.ts';
 import { openGrantRequest } from '../../security/storage/key-grant.ts';
 import { folderKeySchema, type FolderKey } from '../../common/base/sealed-bytes.ts';
 import { sha256Hex } from '../../common/base/digest.ts';
+import {
+  memberGrantSchema,
+  type MemberGrant,
+  type MemberKeeper,
+  type MemberQuestion,
+} from '../../common/schemas/study/known-members.ts';
 
 /** `rowsKey` can be derived only until the dataset is erased, and is for copies of the rows. */
 export type GrantedDataset = TaskDataset & { readonly rowsKey?: string | undefined };
 
+/** A process's access to its hospital's identity and known members. */
+export type MemberQuestions = {
+  /** Returns null if the parent process keeps no identity. */
+  readonly grant: () => Promise<MemberGrant | null>;
+  /** Resolves once the keeper has stored what it is told. */
+  readonly tell: (news: Exclude<MemberQuestion, { kind: 'grant' }>) => Promise<void>;
+};
+
 export type DataQuestions = {
+  readonly member?: MemberQuestions | undefined;
   /** Returns the key that seals the study's folder, or null if the stored data is not open. */
   readonly folderKey: () => Promise<FolderKey | null>;
   /** Returns the refusals against which a plain file is checked. */
@@ -56,6 +71,17 @@ const keyGrantSchema = z.union([
 export const grantedKey = async (grantTo: GrantTo): Promise<FolderKey | null> =>
   keyGrantSchema.parse(await receive(grantTo)).key;
 
+export function memberQuestions(keeper: MemberKeeper): MemberQuestions {
+  return {
+    grant: async () => {
+      const request = openGrantRequest();
+      const sealed = await keeper({ kind: 'grant', publicKey: request.publicKey });
+      return sealed === '' ? null : memberGrantSchema.parse(parseJsonBytes(request.open(sealed)));
+    },
+    tell: async (news) => void (await keeper(news)),
+  };
+}
+
 type Answer = Extract<ToEnclave, { kind: 'data-granted' | 'round-permitted' | 'data-refused' }>;
 type Waiting = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
 
@@ -84,6 +110,8 @@ export class DataPort implements DataQuestions {
   refusals = async (): Promise<StoredRefusals> =>
     keyGrantSchema.parse(await receive(this.#grantOf('key-wanted'))).refusals;
 
+  readonly member = memberQuestions(async (question) => await this.#granted({ kind: 'member-asked', question }));
+
   expectPermitted = async (learning: PrivacySpend | null = null): Promise<void> => {
     await this.#ask({ kind: 'round-wanted', learning });
   };
@@ -94,12 +122,13 @@ export class DataPort implements DataQuestions {
   }
 
   #grantOf(kind: 'data-wanted' | 'key-wanted'): GrantTo {
-    return async (publicKey) => {
-      const answer = await this.#ask({ kind, publicKey });
-      if (answer.kind !== 'data-granted')
-        throw new TypeError('expected a data-granted response from the parent process');
-      return answer.sealed;
-    };
+    return async (publicKey) => await this.#granted({ kind, publicKey });
+  }
+
+  async #granted(question: FromEnclave): Promise<string> {
+    const answer = await this.#ask(question);
+    if (answer.kind !== 'data-granted') throw new TypeError('expected a data-granted response from the parent process');
+    return answer.sealed;
   }
 
   async #ask(question: FromEnclave): Promise<Answer> {

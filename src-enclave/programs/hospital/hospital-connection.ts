@@ -36,6 +36,8 @@ import type { DisclosureGate } from './disclosure-gate.ts';
 import { clear } from './message-contents.ts';
 import { isNetworkFailure, type Connected } from './relay-pipe.ts';
 import { serverCheck, ServerRefused, type SeenEvidence, type VerifiedServer } from './server-check.ts';
+import { routeToStudy } from '../../security/channel/route.ts';
+import type { Card } from '../../common/schemas/study/consortium.ts';
 
 const firstRetryMs = 500;
 const maxRetryMs = 30_000;
@@ -45,6 +47,8 @@ export type Connect = (server: string, signal: AbortSignal) => Promise<Connected
 export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   readonly invitation: InvitationBody;
   readonly device: { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
+  /** The hospital's card, which the server passes on to the study office. */
+  readonly card?: Card | null | undefined;
   /** The protocol to run once both sides are authenticated. It is restarted after a lost connection. */
   readonly takePart: Conversation<Event, Result>;
   /** Checks that everything `takePart` sends is declared in the terms and permitted, and records it in the audit log. */
@@ -139,7 +143,7 @@ function lackOfPads(error: unknown): 'empty' | 'missing' | null {
 const isPolicyFailure = (error: unknown): boolean =>
   error instanceof Failure && (error.code === 'policy-refused' || error.code === 'attestation-refused');
 
-function asRefusal(error: unknown): unknown {
+export function asRefusal(error: unknown): unknown {
   if (!(error instanceof ChannelError)) return error;
   const code = error.code.startsWith('pad-') ? 'pad-unusable' : 'channel-refused';
   return failureFor(code, 'channelFailed', { reason: error.message, code: error.code }, { cause: error });
@@ -232,6 +236,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     const { pipe, clockSkewMs, prove } = await connect(invitation.server, signal);
     let pad: PadBook | null = null;
     try {
+      await routeToStudy(pipe, invitation.terms);
       const handshake = new ClientHandshake<VerifiedServer>({
         policyId: policyIdOf(Buffer.from(policy, 'utf8')),
         makeEvidence: async (reportData) =>
@@ -306,6 +311,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     if (renewal === undefined) return false;
     try {
       const { pipe } = await connect(invitation.server, signal);
+      await routeToStudy(pipe, invitation.terms);
       const told = await requestRenewal(pipe, AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]));
       const text = told === null ? null : readRenewal(told, invitation.terms.id, renewal.officeKey);
       if (told === null || text === null || !isNewerPolicy(text, this.#policy)) return false;
@@ -319,7 +325,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
   }
 
   #claim(reportData: Uint8Array, machine: Uint8Array | undefined): Uint8Array {
-    const { invitation, device } = this.#options;
+    const { invitation, device, card } = this.#options;
     const evidence = makeDeviceEvidence(device.privateKey, device.publicKey, reportData);
     const claim = {
       schema: 1,
@@ -331,6 +337,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       ...(invitation.validates && { validates: true }),
       device: Buffer.from(evidence).toString('base64'),
       process: this.#process,
+      ...(card && { card }),
       ...(machine && { machine: Buffer.from(machine).toString('utf8') }),
     };
     return new Uint8Array(Buffer.from(JSON.stringify(claim)));

@@ -115,7 +115,11 @@ class HospitalRun {
     this.#swapPause = new SwapPause(job);
     this.#gate = gateOf(opened, surroundings, this.#swapPause);
     this.#counts = new HospitalCounts(opened, this.#gate);
-    this.#exchangeKeys = keyExchanger({ ...opened, show: (view) => this.#emit({ kind: 'members', ...view }) });
+    this.#exchangeKeys = keyExchanger({
+      ...opened,
+      show: (view) => this.#emit({ kind: 'members', ...view }),
+      remember: async (members) => await surroundings.data.member?.tell({ kind: 'confirmed', members }),
+    });
   }
 
   async run(): Promise<void> {
@@ -170,6 +174,7 @@ class HospitalRun {
     const connection = new HospitalConnection<LocalEvent, Result>({
       ...link,
       gate: this.#gate,
+      card: this.#opened.member?.card,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
       onWaiting: ({ participation, standing, ...note }) => {
         if (standing) this.#standing.take(standing);

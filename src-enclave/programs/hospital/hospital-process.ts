@@ -6,6 +6,7 @@ import { asError } from '../../common/base/failure.ts';
 import type { LoggedDisclosure } from '../../common/schemas/study/disclosures.ts';
 import {
   askingJobSchema,
+  fetchingJobSchema,
   hospitalJobSchema,
   leavingJobSchema,
   studyStartSchema,
@@ -17,6 +18,7 @@ import { jobOfStudy } from '../../workflows/runs/study-job.ts';
 import { compareWithLocalOnly } from './local-only-comparison.ts';
 import { DataPort } from './data-questions.ts';
 import { EnginePort } from './engine-questions.ts';
+import { fetchOffers } from './fetch-offers.ts';
 import { askServer } from './query-split-model.ts';
 import { runHospital } from './hospital-enclave.ts';
 import { notifyLeaving } from './hospital-leaving.ts';
@@ -67,6 +69,9 @@ async function takeTurn(hasTurns: boolean): Promise<() => void> {
 }
 
 async function begin(given: unknown): Promise<void> {
+  const connect = async (server: string, connecting: AbortSignal) => await relay.connect(server, connecting);
+  if (fetchingJobSchema.safeParse(given).success)
+    return post({ kind: 'offers-fetched', fetched: await fetchOffers(data, connect, signal) });
   const start = studyStartSchema.safeParse(given);
   const job = start.success
     ? await jobOfStudy(start.data)
@@ -75,7 +80,7 @@ async function begin(given: unknown): Promise<void> {
   // The virtual hospitals of a simulation already work side by side.
   if ('data' in job) workerPool.threads = job.data.rows === null ? job.threads : 1;
   const surroundings = {
-    connect: async (server: string, connecting: AbortSignal) => await relay.connect(server, connecting),
+    connect,
     loadFlower: async () => (await import('./flower-link.ts')).FlowerLink,
     emit: (event: HospitalEvent, atMs: number, isReplayed?: true) => {
       post({ kind: 'event', event, atMs, isReplayed });

@@ -4,7 +4,7 @@
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
-import { sentence } from '../../common/i18n/message.ts';
+import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { unsafeRequest } from '../../federation/participants/secure-fedsgd-participant.ts';
@@ -12,10 +12,9 @@ import { tooFewRemain } from '../../federation/participants/participant-notices.
 import { allowsMembers } from '../../common/schemas/study/contributors.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { membersCode } from '../../common/schemas/study/key-code.ts';
-import { keyGroupOf, membersCodeSchema, type KeyGroup, type MembersView } from '../../common/schemas/study/members.ts';
+import { keyGroupOf, type KeyGroup, type MembersView } from '../../common/schemas/study/members.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
 import { progressOf } from '../../common/schemas/study/study-progress.ts';
-import { lacksEvidence } from '../../common/schemas/study/unattested.ts';
 import { decodeFrame, encodeFrame } from '../../common/wire/federation-messages.ts';
 import { keyMessageIn, type KeyMessage, type MemberKey } from '../../common/wire/key-messages.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
@@ -23,6 +22,10 @@ import { FrameError } from '../../common/wire/tensor-frame.ts';
 import { OwnKeys } from '../../security/secagg/own-keys.ts';
 import { eventsOfFolder } from '../../security/storage/study-events.ts';
 import { readMemberList, writeMemberList, type MemberList } from './member-list.ts';
+import { confirmationNeeded, isCode, judgeMembers } from './judge-members.ts';
+import { hasGenuineIdentity, sharingAnIdentity, withIdentity } from '../../security/consortium/study-keys.ts';
+import { Identity } from '../../security/consortium/identity.ts';
+import type { MemberGrant } from '../../common/schemas/study/known-members.ts';
 
 export type Credentials = { readonly membership?: Membership | undefined; readonly peersSecret?: string | undefined };
 
@@ -31,10 +34,14 @@ export type KeyedLink = { readonly transport: Transport; readonly credentials: C
 
 type ExchangeOptions = {
   readonly invitation: InvitationBody;
-  readonly folder: { readonly path: string; readonly memberKey: KeyObject };
+  readonly folder: { readonly path: string; readonly memberKey: KeyObject; readonly officeKey: string };
+  /** If null, the hospital knows nobody, and its identity lasts only for this study. */
+  readonly member: Pick<MemberGrant, 'seed' | 'known'> | null;
   readonly job: Pick<HospitalJob, 'membersCode' | 'waitsForCode'>;
   /** Called when the code or its confirmation changes. */
   readonly show: (view: MembersView) => Promise<void>;
+  /** Stores the members of a code that the user has confirmed, for later studies. */
+  readonly remember: (members: { hospital: string; identity: string }[]) => Promise<void>;
 };
 
 type Update = Extract<KeyMessage, { kind: 'member-keys' }>;
@@ -81,14 +88,16 @@ function expectEnoughRemain(frame: Uint8Array): void {
   }
 }
 
-const idOf = ({ hospital, signer, seal }: MemberKey): string => `${hospital} ${signer} ${seal}`;
+const idOf = ({ hospital, signer, seal, identity }: MemberKey): string =>
+  `${hospital} ${signer} ${seal}${identity ? ` ${identity.key}` : ''}`;
 
 class KeyExchange {
   readonly #options: ExchangeOptions;
   readonly #group: KeyGroup;
   readonly #transport: Transport;
-  readonly #termsHash: string;
+  readonly #study: { readonly officeKey: string; readonly termsHash: string };
   readonly #own: OwnKeys;
+  readonly #ownKey: MemberKey;
   readonly #connection = randomBytes(12).toString('base64');
   /** The accepted signing keys by hospital. The credentials share this map, so a running sum knows a hospital that joins later. */
   readonly #signers = new Map<string, readonly string[]>();
@@ -96,17 +105,24 @@ class KeyExchange {
 
   constructor(options: ExchangeOptions, group: KeyGroup, transport: Transport, list: MemberList) {
     const { terms, hospital, membership } = options.invitation;
+    const { member } = options;
+    const { memberKey, officeKey } = options.folder;
     this.#options = options;
     this.#group = group;
     this.#transport = transport;
     this.#list = list;
-    this.#termsHash = termsHash(terms);
-    const owner = { hospital, termsHash: this.#termsHash, issued: expectDefined(membership, 'membership') };
-    this.#own = new OwnKeys(owner, options.folder.memberKey);
+    this.#study = { officeKey, termsHash: termsHash(terms) };
+    const owner = { hospital, termsHash: this.#study.termsHash, issued: expectDefined(membership, 'membership') };
+    this.#own = new OwnKeys(owner, memberKey);
+    const { key } = this.#own;
+    const seed = member ? Buffer.from(member.seed, 'base64') : memberKey.export({ format: 'der', type: 'pkcs8' });
+    // A study keeps the identity that it began with, even if the hospital has replaced it since.
+    const begunWith = list.keys.find(({ signer }) => signer === key.signer);
+    this.#ownKey = begunWith ?? (terms.consortium ? withIdentity(key, new Identity(seed), this.#study) : key);
   }
 
   async run(signal: AbortSignal): Promise<KeyedLink> {
-    await this.#send({ kind: 'own-key', connection: this.#connection, own: this.#own.key });
+    await this.#send({ kind: 'own-key', connection: this.#connection, own: this.#ownKey });
     for (;;) {
       const next = await this.#next(signal);
       if (next instanceof Uint8Array) {
@@ -149,7 +165,7 @@ class KeyExchange {
 
   /** Applies an update. Returns the secret, or null if the hospital must wait for keys, for the secret or for its user. */
   async #take({ keys, box, wanted }: Update): Promise<Uint8Array | null> {
-    await this.#add([this.#own.key, ...keys]);
+    await this.#add([this.#ownKey, ...keys]);
     if (!(await this.#accept())) return null;
     const seals = new Set(this.#list.keys.map(({ seal }) => seal));
     if (!wanted.every((seal) => seals.has(seal)))
@@ -168,40 +184,38 @@ class KeyExchange {
     const added = keys.filter((key) => !known.has(idOf(key)) && known.add(idOf(key)));
     const names = added.map(({ hospital }) => hospital);
     if (!allowsMembers(this.#group, names)) throw unsafeRequest('listed a hospital that is not in the terms');
-    if (!added.every((key) => this.#own.isInvited(key)))
+    const { terms } = this.#options.invitation;
+    const hasIdentity = (key: MemberKey): boolean =>
+      terms.consortium ? hasGenuineIdentity(key, this.#study) : key.identity === undefined;
+    if (!added.every((key) => this.#own.isInvited(key) && hasIdentity(key)))
       throw unsafeRequest('listed a hospital with a key that does not belong to that hospital');
-    if (added.length > 0) await this.#keep({ keys: [...this.#list.keys, ...added] });
+    if (added.length === 0) return;
+    const all = [...this.#list.keys, ...added];
+    const hospitals = sharingAnIdentity(all)?.map((hospital) => hospitalNameIn(terms, hospital));
+    if (hospitals !== undefined) throw failureFor('contribution-refused', 'identityInTwoPlaces', { hospitals });
+    await this.#keep({ keys: all });
   }
 
   /** Shows the code, and accepts the keys for sums. Returns false if there are too few, or if the code waits for confirmation. */
   async #accept(): Promise<boolean> {
-    const { job, invitation, show } = this.#options;
-    const { keys, confirmed } = this.#list;
+    const { job, invitation, member, show, remember } = this.#options;
+    const { keys, confirmed, recognised } = this.#list;
     const byHospital = Map.groupBy(keys, ({ hospital }) => hospital);
     if (byHospital.size < this.#group.fewest) return false;
-    const code = membersCode(this.#termsHash, keys.map(idOf));
-    const pinned = membersCodeSchema.safeParse(job.membersCode).data ?? confirmed;
-    // An attested server admits a second key only after the office has freed the hospital's place. Any other server may have made it up.
-    const isSuspect = keys.length > byHospital.size && lacksEvidence(invitation.terms);
-    const canTrust = pinned === null && !isSuspect;
-    const mustConfirm = !canTrust || job.membersCode === 'ask';
-    const state = pinned === code ? 'confirmed' : mustConfirm ? 'asked' : 'unconfirmed';
-    if (state === 'confirmed' && confirmed !== code) await this.#keep({ confirmed: code });
-    const members = [...byHospital].map(([hospital, own]) => ({ hospital, keys: own.length }));
-    await show({
-      code,
-      members: members.toSorted((left, right) => (left.hospital < right.hospital ? -1 : 1)),
-      awaited: this.#group.named.filter((hospital) => !byHospital.has(hospital)),
-      state,
-      ...(state === 'asked' && canTrust && { canTrust }),
-    });
-    if (state === 'asked' && job.waitsForCode) return false;
-    if (state === 'asked' && canTrust) throw failureFor('members-not-confirmed', 'membersCodeOrTrust', { code });
-    if (state === 'asked')
-      throw failureFor('members-not-confirmed', 'membersCodeNeeded', {
-        problem: sentence(pinned === null ? 'failures.membersCodeUnconfirmed' : 'failures.membersCodeDiffers'),
-        code,
-      });
+    const code = membersCode(this.#study.termsHash, keys.map(idOf));
+    const answer = job.membersCode;
+    const view = judgeMembers({ code, list: this.#list, answer, known: member?.known ?? [] }, invitation, this.#group);
+    if (view.state === 'confirmed' && confirmed !== code) {
+      if (invitation.terms.consortium)
+        await remember(
+          keys.flatMap(({ hospital, identity }) => (identity ? { hospital, identity: identity.key } : [])),
+        );
+      await this.#keep({ confirmed: code });
+    }
+    if (view.state === 'known' && recognised !== code) await this.#keep({ recognised: code });
+    await show(view);
+    if (view.state === 'awaiting' || (view.state === 'asked' && job.waitsForCode)) return false;
+    if (view.state === 'asked') throw confirmationNeeded(view, confirmed !== null || isCode(answer));
     for (const [hospital, own] of byHospital) {
       const signers = own.map(({ signer }) => signer);
       this.#signers.set(hospital, signers);

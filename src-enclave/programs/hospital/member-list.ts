@@ -16,6 +16,8 @@ const listSchema = z.strictObject({
   schema: z.literal(1),
   keys: z.array(memberKeySchema),
   confirmed: membersCodeSchema.nullable(),
+  /** The code that was accepted because all members were known. It stays accepted when a later study changes who is known. */
+  recognised: membersCodeSchema.optional(),
 });
 export type MemberList = z.infer<typeof listSchema>;
 

@@ -25,6 +25,7 @@ import { effectivePrivacy } from './hospital-site.ts';
 import type { ComputingChoice } from '../../ml/engine/choose-engine.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import { missingKey } from '../../common/base/sealed-folders.ts';
+import type { MemberGrant } from '../../common/schemas/study/known-members.ts';
 
 export type Opened = {
   readonly invitation: InvitationBody;
@@ -32,6 +33,8 @@ export type Opened = {
   readonly model: HospitalModel;
   /** The approved job, completed with the engine, data and privacy settings that this hospital uses in the study. */
   readonly job: HospitalJob;
+  /** Null if the terms have no `consortium`, or if nobody keeps an identity for this process. */
+  readonly member: MemberGrant | null;
 };
 
 type Work<Result> = {
@@ -156,6 +159,7 @@ export async function whileOpen<Result>(
         invitation,
         folder,
         model,
+        member: (terms.consortium && (await data.member?.grant())) ?? null,
         job: { ...job, data: own, ...computing, membersCode, ...(privacy && { privacy }) },
       });
     } finally {

@@ -33,6 +33,7 @@ const refusals: Readonly<Record<string, readonly [FailureCode, Phrase]>> = {
   'no-evidence': ['machine-refused', sentence('failures.serverNeedsEvidence')],
   'finished-invalid': ['enrolment-refused', sentence('failures.serverOfOtherStudy')],
   'folder-copied': ['folder-copied', sentence('failures.serverFindsCopy')],
+  'study-unknown': ['transport-closed', sentence('failures.serverLacksStudy')],
   'disk-full': ['transport-closed', sentence('failures.serverDiskFull')],
   'pad-unusable': ['pad-unusable', sentence('failures.padUnusableOnServer')],
   'pad-empty': ['pad-unusable', sentence('failures.padEmptyOnServer')],

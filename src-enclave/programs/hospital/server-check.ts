@@ -12,7 +12,7 @@ import { failureFor, failureMessage } from '../../common/i18n/failure-messages.t
 import { sentence } from '../../common/i18n/message.ts';
 import { decodeEvidence } from '../../security/channel/evidence-message.ts';
 import { isSignedByServer } from '../../security/channel/server-identity.ts';
-import { clockToleranceMs, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { clockToleranceMs, type StudyTerms } from '../../common/schemas/study/study.ts';
 
 /** Returns a hint about clock skew if it is large enough to explain a rejected date, and otherwise null. */
 function clockNote(clockSkewMs: number | null): Phrase | null {
@@ -25,6 +25,11 @@ function clockNote(clockSkewMs: number | null): Phrase | null {
 }
 
 const datesInCode = /expired|not-yet-valid/;
+
+/** What the check needs of a study's terms. There is no recipe if the connection belongs to no study. */
+export type CheckedTerms = Pick<StudyTerms, 'isSimulated' | 'unattested'> & {
+  readonly recipe?: StudyTerms['recipe'] | undefined;
+};
 
 /** Evidence that was checked, with everything needed to check it again. */
 export type SeenEvidence = {
@@ -83,7 +88,7 @@ function identityCheck(serverKey: string): ServerCheck {
  * of machine says nothing about other kinds, and anybody can rent a genuine one of those and run arbitrary software on it.
  * @throws PolicyError.
  */
-export function expectAttested(terms: StudyTerms, proved: VerifiedEvidence): void {
+export function expectAttested(terms: CheckedTerms, proved: VerifiedEvidence): void {
   if (terms.isSimulated) return;
   const refuse = (code: PolicyCode, failed: CheckId): never => {
     const error = new PolicyError(code);
@@ -91,7 +96,7 @@ export function expectAttested(terms: StudyTerms, proved: VerifiedEvidence): voi
     throw error;
   };
   if (proved.class === 'simulated') refuse('simulated-not-allowed', 'root');
-  if (terms.recipe.federation.mode === 'split' && proved.class !== 'hardware') refuse('hardware-not-proved', 'root');
+  if (terms.recipe?.federation.mode === 'split' && proved.class !== 'hardware') refuse('hardware-not-proved', 'root');
   if (!proved.checks.some(({ id, verdict }) => id === 'software' && verdict === 'proved'))
     refuse('measurement-not-allowed', 'software');
 }
@@ -103,7 +108,7 @@ export function expectAttested(terms: StudyTerms, proved: VerifiedEvidence): voi
  * @param onSeen Receives the evidence and its verdict, and is awaited before the check returns or throws.
  */
 export function serverCheck(
-  { policy: policyText, terms }: Pick<InvitationBody, 'policy' | 'terms'>,
+  { policy: policyText, terms }: { readonly policy: string; readonly terms: CheckedTerms },
   lastVersion: number,
   clock: Clock,
   onSeen: (seen: SeenEvidence) => Promise<void>,

@@ -26,6 +26,7 @@ import { decodeTensorFrame, encodeTensorFrame, largestResultBytes } from '../../
 import type { UnlockedFolder } from '../../federation/server/office-folder.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
 import { serverCheck, type VerifiedServer } from '../hospital/server-check.ts';
+import { routeToStudy } from '../../security/channel/route.ts';
 
 const reattestEveryMs = 30 * 60_000;
 
@@ -55,6 +56,7 @@ export async function openOfficeLink(
   const enrolmentSecret = officeSecretOf(studySecret, terms.id);
   const { pipe, clockSkewMs } = await connect(server, signal);
   try {
+    await routeToStudy(pipe, terms);
     const withinMs = AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]);
     const handshake = new ClientHandshake<VerifiedServer>({
       policyId: officePolicyId,

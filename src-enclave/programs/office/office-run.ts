@@ -22,8 +22,9 @@ import {
   type UnlockedFolder,
 } from '../../federation/server/office-folder.ts';
 import { hasPassphrase } from '../../federation/server/office-key.ts';
-import type { Connect } from '../hospital/hospital-connection.ts';
+import { asRefusal, type Connect } from '../hospital/hospital-connection.ts';
 import { isNetworkFailure } from '../hospital/relay-pipe.ts';
+import { offerStudy } from './offer-study.ts';
 import { openOfficeLink, type OfficeLink } from './office-link.ts';
 import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../common/schemas/study/counts.ts';
@@ -64,6 +65,10 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
     const { kind: _kind, ...invited } = order;
     return await invite(folder, { server, policy, ...invited }, surroundings.tell);
   }
+  if (order?.kind === 'offer') {
+    const offering = offerStudy(folder, { ...order, server, policy }, surroundings.connect, surroundings.signal);
+    return surroundings.tell(await offering.catch((error: unknown) => Promise.reject(asRefusal(error))));
+  }
   const results = job.savesResults ? await OfficeResults.open(folder, job) : null;
   if (order !== null) surroundings.orders.push(order);
   let attempts = 0;
@@ -85,7 +90,7 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
           link.close();
         }
       } catch (error) {
-        if (isAbort(error, surroundings.signal) || !job.follows || !isTransient(error)) throw asFailureOf(error);
+        if (isAbort(error, surroundings.signal) || !job.follows || !isTransient(error)) throw asRefusal(error);
         const retryInMs = Math.min(maxRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
         const code = error instanceof Failure ? error.code : 'server-unreachable';
         surroundings.tell({ kind: 'offline', code, message: error instanceof Error ? error.message : '', retryInMs });
@@ -131,7 +136,7 @@ const isOver = ({ state, counts }: OfficeView): boolean => state === 'finished' 
 
 function studyOf({ path, terms, officeKey }: OfficeFolder, server: string): OfficeStudy {
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
-  const canServe = isSimulated && server.startsWith('ws:');
+  const canServe = isSimulated && server.startsWith('ws:') && !terms.consortium?.isSubmitted;
   const pads = terms.channel === 'pad' && {
     padSizes: statedRows(terms).map((rows) => ({ rows, bytes: padSizesOf(terms, rows).suggested })),
   };
@@ -261,9 +266,4 @@ function isTransient(error: unknown): boolean {
   if (error instanceof ChannelError) return !error.code.startsWith('version');
   if (error instanceof Failure) return isNetworkFailure(error);
   return error instanceof Error && error.name === 'TimeoutError';
-}
-
-function asFailureOf(error: unknown): unknown {
-  if (!(error instanceof ChannelError)) return error;
-  return failureFor('channel-refused', 'channelFailed', { reason: error.message, code: error.code }, { cause: error });
 }

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { sha256OfJson } from '../../common/base/digest.ts';
-import { readPolicyFile, type PolicyBody } from './policy-file.ts';
+import { PolicyFileError, readPolicyFile, type PolicyBody } from './policy-file.ts';
 
 /** The accepted values, keyed by policy field, such as `pcrs.4`. */
 export const softwareSchema = z.record(z.string(), z.array(z.string()));
@@ -57,4 +57,14 @@ export function isWithin(software: Software, approved: Software): boolean {
       ([name, values]) => Object.hasOwn(approved, name) && values.every((one) => approved[name]?.includes(one)),
     )
   );
+}
+
+/** True if a policy file can be read, and accepts no software beyond that of the known one. */
+export function addsNoSoftware(policy: string, known: string): boolean {
+  try {
+    return isWithin(softwareOfPolicy(Buffer.from(policy)), softwareOfPolicy(Buffer.from(known)));
+  } catch (error) {
+    if (error instanceof PolicyFileError) return false;
+    throw error;
+  }
 }

@@ -38,6 +38,8 @@ const errorMessages = {
     'The connection was closed because a data transfer stalled. The transfer will resume on the next connection.',
   'transfer-altered':
     'The received data does not match its checksum. The data was discarded, and the connection was closed.',
+  'study-unknown': 'The server does not have this study.',
+  'study-busy': 'The study already has as many connections as it may. Connect again later.',
   'session-closed': 'The connection is closed. Connect again.',
 } as const;
 type ChannelCode = keyof typeof errorMessages;

@@ -14,12 +14,13 @@ import {
   type InvitationBody,
   type StudyTerms,
 } from '../../common/schemas/study/study.ts';
-import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
+import { devicePublicBytes, ed25519PrivateKey, ed25519PublicKey } from './device-evidence.ts';
 import { membershipOf } from './membership.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { isFromNewerRelease, newerReleaseMessage } from '../../common/schemas/study/newer-release.ts';
+import type { Card } from '../../common/schemas/study/consortium.ts';
 
 const maxFileBytes = 2_000_000;
 
@@ -61,22 +62,40 @@ export function transferKeyOf(enrolmentSecret: Uint8Array): Uint8Array {
   return new Uint8Array(hkdfSync('sha256', enrolmentSecret, new Uint8Array(), 'cloister/1 transfer names', 32));
 }
 
-/**
- * Derives a secret that all hospitals in a study share. It is derived from the study office's private key, which the server does not have.
- */
-function peersSecretOf(office: KeyObject, study: string): string {
+/** Derives 32 bytes from the study office's private key, which the server does not have. */
+function fromOfficeKey(office: KeyObject, purpose: string): Buffer {
   const key = office.export({ format: 'der', type: 'pkcs8' });
-  return Buffer.from(hkdfSync('sha256', key, new Uint8Array(), `cloister/1 hospitals ${study}`, 32)).toString('base64');
+  return Buffer.from(hkdfSync('sha256', key, new Uint8Array(), `cloister/1 ${purpose}`, 32));
+}
+
+/** Derives a secret that all hospitals in a study share. */
+const peersSecretOf = (issuer: KeyObject, study: string): string =>
+  fromOfficeKey(issuer, `hospitals ${study}`).toString('base64');
+
+/** Returns the key that issues a study's credentials. A further study has its own, so that none of them is valid in another study. */
+const issuerOf = (office: KeyObject, terms: StudyTerms): KeyObject =>
+  terms.consortium?.nonce === undefined
+    ? office
+    : ed25519PrivateKey(fromOfficeKey(office, `study ${termsHash(terms)}`));
+
+/** Derives the offer secret of one invitation. */
+export function offerSecretOf(office: KeyObject, of: Card['invitation'] & Pick<Card, 'hospital'>): string {
+  const { hospital, termsHash: hash, nonce, issuedAt } = of;
+  return fromOfficeKey(office, `offers ${JSON.stringify([hospital, hash, nonce, issuedAt])}`).toString('base64');
 }
 
 type NewInvitation = Omit<
   InvitationBody,
-  'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret' | 'membership'
-> & { readonly issuedAt?: string };
+  'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret' | 'membership' | 'offerSecret'
+> & { readonly issuedAt?: string; readonly isOffer?: true };
 
 const signedInvitation = (body: InvitationBody): object => ({ ...body, terms: signedForm(body.terms) });
 
-export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, office: KeyObject): string {
+export function makeInvitation(
+  { isOffer, ...given }: NewInvitation,
+  studySecret: Uint8Array,
+  office: KeyObject,
+): string {
   const { issuedAt = new Date().toISOString() } = given;
   const nonce = randomBytes(16).toString('base64');
   const { terms, hospital, expiresAt } = given;
@@ -87,18 +106,21 @@ export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, of
   const role = isValidator ? { validates: true as const } : {};
   const seat = { study: terms.id, hospital, issuedAt, expiresAt, nonce, ...role };
   const enrolmentSecret = Buffer.from(enrolmentSecretOf(studySecret, seat)).toString('base64');
+  const issuer = issuerOf(office, terms);
   const body: InvitationBody = {
     schema: 1,
     ...given,
     ...role,
-    ...(terms.counts && { peersSecret: peersSecretOf(office, terms.id) }),
+    ...(terms.counts && { peersSecret: peersSecretOf(issuer, terms.id) }),
     issuedAt,
     nonce,
     enrolmentSecret,
-    ...(mode === 'rounds' && isSecure && { peersSecret: peersSecretOf(office, terms.id) }),
+    ...(mode === 'rounds' && isSecure && { peersSecret: peersSecretOf(issuer, terms.id) }),
     ...((ownKeys ?? unattested ?? flower?.officeKey ?? hasMemberSums) && {
-      membership: membershipOf(office, hospital),
+      membership: membershipOf(issuer, hospital),
     }),
+    ...(terms.consortium &&
+      !isOffer && { offerSecret: offerSecretOf(office, { hospital, termsHash: termsHash(terms), nonce, issuedAt }) }),
   };
   const invitation = signedInvitation(body);
   const value = sign(null, Buffer.from(canonicalJson(invitation)), office).toString('base64');

@@ -13,7 +13,7 @@ const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base6
 const certified = (hospital: string, signer: Uint8Array): Buffer =>
   Buffer.from(`cloister/1 member ${JSON.stringify([hospital, base64(signer)])}`);
 
-/** Derives a hospital's membership credentials from the office's private key, which belongs to a single study. */
+/** Derives a hospital's membership credentials from a private key of the office that belongs to a single study. */
 export function membershipOf(office: KeyObject, hospital: string): Membership {
   const officeBytes = office.export({ format: 'der', type: 'pkcs8' });
   const derive = (purpose: string): Uint8Array =>

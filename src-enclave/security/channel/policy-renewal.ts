@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { canonicalJson } from '../../common/base/digest.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
-import type { Transport } from './transport.ts';
+import { withFirst, type Transport } from './transport.ts';
 
 const renewalSchema = z.strictObject({
   renewal: z.strictObject({
@@ -30,9 +30,10 @@ export function makeRenewal(study: string, policy: string, office: KeyObject): s
 
 /**
  * Returns the text of the renewed policy, or null unless this office signed it for this study.
+ * @param study Null accepts the policy of any of the office's studies.
  * @param officeKey 64 hexadecimal digits.
  */
-export function readRenewal(bytes: Uint8Array, study: string, officeKey: string): string | null {
+export function readRenewal(bytes: Uint8Array, study: string | null, officeKey: string): string | null {
   let json: unknown;
   try {
     json = parseJsonBytes(bytes);
@@ -40,7 +41,7 @@ export function readRenewal(bytes: Uint8Array, study: string, officeKey: string)
     return null;
   }
   const parsed = renewalSchema.safeParse(json);
-  if (!parsed.success || parsed.data.renewal.study !== study) return null;
+  if (!parsed.success || parsed.data.renewal.study !== (study ?? parsed.data.renewal.study)) return null;
   const { renewal, signature } = parsed.data;
   const key = Buffer.from(officeKey, 'hex');
   const isSigned = verify(
@@ -82,13 +83,5 @@ export async function answerRenewal(
     await pipe.send(Buffer.concat([Uint8Array.of(responseType), Buffer.from(renewal ?? '')]), 'handshake');
     return null;
   }
-  let waiting: Uint8Array | null = first;
-  return {
-    ...pipe,
-    receive: async (given) => {
-      const next = waiting;
-      waiting = null;
-      return next ?? (await pipe.receive(given));
-    },
-  };
+  return withFirst(first, pipe);
 }

@@ -358,3 +358,17 @@ function readIdAndCount(content: Uint8Array): { readonly id: Buffer; readonly co
   const bytes = Buffer.from(content);
   return { id: bytes.subarray(countBytes), count: bytes.readUInt32BE(0) };
 }
+
+/** Returns a transport whose transfers do not resume on another connection. @param key A secret of this connection alone. */
+export function singleUseTransport(connection: Messages, key: Uint8Array, largestBytes: number): TransferTransport {
+  const [incoming, outgoing, partials] = [new Slots(1), new Slots(1), new PartialTransfers()];
+  return new TransferTransport(connection, {
+    key,
+    partials,
+    incoming,
+    outgoing,
+    stallMs,
+    largestBytes,
+    isBounded: true,
+  });
+}

@@ -23,6 +23,12 @@ export type Transport = {
   readonly close: () => void;
 };
 
+/** Returns a transport that delivers `first` again, and then what `pipe` still has. */
+export function withFirst(first: Uint8Array, pipe: Transport): Transport {
+  const waiting = [first];
+  return { ...pipe, receive: async (signal) => waiting.pop() ?? (await pipe.receive(signal)) };
+}
+
 type TrafficCount = { readonly frames: number; readonly bytes: number };
 
 export type MemoryTransport = Transport & {

@@ -82,6 +82,8 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'software.approved': ['network', 'U'],
   'members.confirmed': ['network', 'U'],
   'office.trusted': ['network', 'U'],
+  'member.forgotten': ['network', 'D'],
+  'identity.replaced': ['network', 'U'],
   'labels.confirmed': ['activity', 'U'],
   'study.paused': ['network', 'U'],
   'study.resumed': ['network', 'U'],

@@ -19,6 +19,7 @@ import {
 } from '../../common/schemas/study/hospital-events.ts';
 import type {
   AskingJob,
+  FetchingJob,
   HospitalJob,
   LeavingJob,
   OfficeJob,
@@ -35,6 +36,8 @@ import { sentence } from '../../common/i18n/message.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import { grantJson } from '../../security/storage/key-grant.ts';
+import type { MemberKeeper } from '../../common/schemas/study/known-members.ts';
+import type { FetchedOffers } from '../../common/schemas/study/consortium.ts';
 
 const endMs = 10_000;
 const ownProgram = fileURLToPath(ownModule(import.meta.url, '../../programs/hospital/hospital-process.ts', 'hospital'));
@@ -73,7 +76,7 @@ export type GrantKey = (publicKey: string) => Promise<string>;
 
 export type HospitalProcessOptions = {
   /** The job to run, or a reference to a study accepted in the app, whose job the process reads itself. */
-  readonly job: HospitalJob | LeavingJob | AskingJob | OfficeJob | StudyStart;
+  readonly job: HospitalJob | LeavingJob | AskingJob | FetchingJob | OfficeJob | StudyStart;
   readonly onEvent?: EventListener;
   /** Receives updates when the process runs a study office's job. */
   readonly onOffice?: (news: OfficeNews) => void;
@@ -86,6 +89,9 @@ export type HospitalProcessOptions = {
   readonly turns?: Turns;
   readonly data?: DataKeeper;
   readonly grantKey?: GrantKey;
+  /** If absent, the hospital has no lasting identity and knows nobody. */
+  readonly member?: MemberKeeper;
+  readonly onOffers?: (fetched: FetchedOffers) => void;
   /** Runs computations on the process's behalf (implemented in engine/remote/engine-lender.ts). */
   readonly compute?: (request: unknown) => Promise<unknown>;
   /** Produces this machine's attestation evidence, if the terms require it. */
@@ -263,6 +269,13 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
           kind: 'data-granted',
           sealed: (await options.grantKey?.(message.publicKey)) ?? grantJson(message.publicKey, null),
         }));
+      case 'member-asked':
+        return await answered(async () => ({
+          kind: 'data-granted',
+          sealed: (await options.member?.(message.question)) ?? '',
+        }));
+      case 'offers-fetched':
+        return options.onOffers?.(message.fetched);
       case 'round-wanted':
         return await answered(async () => {
           await data().expectPermitted(message.learning);

@@ -2,6 +2,7 @@
 // model to start from, only the adapter file that the terms identify by hash.
 
 import { generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { failureFor, terminalOr } from '../../common/i18n/failure-messages.ts';
@@ -41,6 +42,7 @@ import { expectRoomForText, forQuestion } from '../../ml/model/asked-model.ts';
 import { canChooseDecoding, trainedDecoding } from '../../common/options/decoding.ts';
 import { withModelTargets } from '../../ml/recipe/model-targets.ts';
 import { productVersion } from '../../common/base/assets.ts';
+import { readDirectory, writeDirectory } from '../../federation/server/office-directory.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
@@ -48,6 +50,8 @@ export type StudyChoices = Omit<
 > & {
   /** True if the server is not attested. Its key is created with the study. */
   readonly unattested?: true;
+  /** A study of the consortium that this one joins (further-study.ts). */
+  readonly earlier?: OfficeFolder;
   readonly recipe: Recipe;
   /** The folder of an earlier adapter that training starts from. */
   readonly from?: string;
@@ -101,14 +105,15 @@ export async function createStudy(
   release?: StudyRelease,
   keyText = async (key: KeyObject): Promise<string> => await officeKeyText(key, null),
 ): Promise<StudyTerms> {
-  const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, unattested, ...others } = choices;
+  const { model: name, licence, storeRoot, recipe, from: adapterFolder, startSeconds, ...rest } = choices;
+  const { unattested, earlier, ...others } = rest;
   const [secret, office] = [randomBytes(32), generateKeyPairSync('ed25519')];
   const officeKey = Buffer.from(devicePublicBytes(office.publicKey)).toString('hex');
   const checkpoint = forQuestion(await openNamedModel(storeRoot, name), recipe);
   try {
     const definition = defineRecipeModel(checkpoint, recipe);
     const initial = initialParameters(definition, recipe.seed, checkpoint);
-    const from = earlier && beginFrom(earlier, checkpoint, { definition, labels: recipe.labels }, initial);
+    const from = adapterFolder && beginFrom(adapterFolder, checkpoint, { definition, labels: recipe.labels }, initial);
     const start = { checkpoint, definition, recipe, initial };
     const hasNewHead = from === undefined && others.counts?.given === undefined;
     const described = hasNewHead ? await startFromDescriptions(others.meanings ?? {}, start) : null;
@@ -125,6 +130,7 @@ export async function createStudy(
     const { adapter, terms: ofAdapter } =
       validated === undefined ? initialAdapterOf(definition, initial, recipe) : sentWhole(givenFiles(validated));
     const { counts } = given ?? others;
+    const sharedServer = others.consortium?.isSubmitted && earlier?.terms.unattested;
     const settings: StudyTerms = {
       schema: 2,
       release: productVersion(),
@@ -140,7 +146,7 @@ export async function createStudy(
       },
       ...(stepping && { stepping: { ...stepping, ...(startSeconds !== undefined && { startSeconds }) } }),
       ...(others.channel === 'pad' && { waitsForPads: true }),
-      ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),
+      ...(unattested && { unattested: sharedServer ?? { serverKey: serverKeyOf(secret) } }),
       // Simulated rounds stay open to PyTorch clients that have no invitation.
       ...(others.flower &&
         (stepping !== undefined || !others.isSimulated) && { flower: { ...others.flower, officeKey } }),
@@ -159,9 +165,12 @@ export async function createStudy(
         { cause: checked.error },
       );
     if (folder === null) return terms;
-    const key = await keyText(office.privateKey);
+    // The copy keeps the key's protection, whatever that is.
+    const key = await (earlier
+      ? readFile(join(earlier.path, studyFiles.officeKey), 'utf8')
+      : keyText(office.privateKey));
     const write = async (): Promise<void> => await writeStudy(folder, terms, adapter, secret, key);
-    const passedOn = validated ?? earlier;
+    const passedOn = validated ?? adapterFolder;
     if (passedOn === undefined) await makeNewFolder(folder).then(write);
     else await releaseToStudy(passedOn, { folder, terms, write }, release);
     if (terms.flower !== undefined) await writeFlowerStudy(folder, terms, { definition, checkpoint }, initial);
@@ -176,16 +185,19 @@ type OfficeOptions = {
   /** Returns null to leave the office's key plain. It is called once the terms are valid, so that nobody types a passphrase in vain. */
   readonly chooseWrapping: () => Promise<Wrapping | null>;
 };
+/** `wrapping` is null for a further study, whose key is protected as the earlier one's is. */
 type NewOffice = { readonly terms: StudyTerms; readonly folder: OfficeFolder; readonly wrapping: Wrapping | null };
 
 /** Creates a study whose key is wrapped before it is first written, and returns its unlocked folder. @throws As `createStudy` does. */
 export async function createOffice(path: string, choices: StudyChoices, options: OfficeOptions): Promise<NewOffice> {
-  let office: KeyObject | null = null;
+  const { earlier } = choices;
+  let office = earlier?.office ?? null;
   let wrapping: Wrapping | null = null;
   const terms = await createStudy(path, choices, options.release, async (key) => {
     [office, wrapping] = [key, await options.chooseWrapping()];
     return await officeKeyText(key, wrapping);
   });
+  if (earlier) await writeDirectory(path, readDirectory(earlier.path));
   return { terms, folder: { ...readOfficeFolder(path), office }, wrapping };
 }
 

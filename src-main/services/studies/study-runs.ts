@@ -274,6 +274,7 @@ export class StudyRuns {
       },
       onAnswer,
       grantKey: async (publicKey) => (await enclave.grantKey({ id, publicKey })).sealed,
+      member: async (question) => await enclave.askMember({ id, question }),
       fork: shell.fork,
       modulePath: shell.hospitalModule,
       ...(errand === null ? acceleratorOf(record, shell, enclave) : {}),

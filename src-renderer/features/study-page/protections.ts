@@ -21,6 +21,7 @@ const verdicts = {
   notAttested: 'caution',
   simulated: 'simulated',
   codeConfirmed: 'proved',
+  membersKnown: 'proved',
   officeTrusted: 'caution',
   codeUnknown: 'notChecked',
   officeKeys: 'caution',
@@ -50,8 +51,8 @@ function keyProtection(terms: StudyTerms, study: StudyView | null): ProtectionId
   if (issuedKeysCaution(terms, study ?? {}) !== null) return 'officeKeys';
   if (study === null) return terms.ownKeys ? 'codeUnknown' : null;
   const { members } = study.progress;
-  if (members === undefined || members.state === 'asked') return null;
-  return members.state === 'confirmed' ? 'codeConfirmed' : 'officeTrusted';
+  if (members === undefined || members.state === 'asked' || members.state === 'awaiting') return null;
+  return ({ confirmed: 'codeConfirmed', known: 'membersKnown', unconfirmed: 'officeTrusted' } as const)[members.state];
 }
 
 /** @param study This computer's part as a hospital, or null if it is only the study office. */

@@ -66,7 +66,14 @@ function openStudy(change: TermsChange = {}) {
     };
     const invitation = invitationFor(hospital, { terms, ...(terms.unattested && { policy: '{}' }) });
     const show = async (view: MembersView) => await Promise.resolve(void views.push(view));
-    const link = keyExchanger({ invitation, folder: own, job, show })(transport, new AbortController().signal);
+    const link = keyExchanger({
+      invitation,
+      folder: { ...own, officeKey: '' },
+      job,
+      show,
+      member: null,
+      remember: async () => {},
+    })(transport, new AbortController().signal);
     const failure = link
       .then(async (linked) => await linked.transport.receive())
       .catch((error: unknown) => error)

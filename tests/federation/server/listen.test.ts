@@ -7,13 +7,25 @@ import { WebSocket } from 'ws';
 import { listen, type ListenOptions } from '../../../src-enclave/federation/server/listen.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { openedToyServer } from './toy-study.ts';
+import type { StudyServer } from '../../../src-enclave/federation/server/study-server.ts';
+
+type Change = Partial<Omit<ListenOptions, 'server'>> & { server?: StudyServer; maxConnections?: number };
+
+const alone = (server: StudyServer, maxConnections: number): ListenOptions['server'] => ({
+  serve: async (...args) => await server.serve(...args),
+  facts: () => [{ labels: {}, ...server.facts() }],
+  get trouble() {
+    return server.trouble;
+  },
+  isFinished: server.isFinished,
+  maxConnections,
+});
 
 const anyPort = { host: '127.0.0.1', port: 0 };
 
-async function listening(change: Partial<ListenOptions>) {
-  const server = openedToyServer(temporaryFolder());
-  const given = { server, address: anyPort, metricsAddress: null, tls: null, version: '1', log: () => undefined };
-  const open = await listen({ ...given, maxConnections: 2, ...change });
+async function listening({ server = openedToyServer(temporaryFolder()), maxConnections = 2, ...change }: Change) {
+  const given = { address: anyPort, metricsAddress: null, tls: null, version: '1', log: () => undefined };
+  const open = await listen({ ...given, ...change, server: alone(server, maxConnections) });
   onTestFinished(async () => await open.close());
   return open;
 }

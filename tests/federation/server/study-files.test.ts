@@ -9,11 +9,15 @@ import { readStudyFiles } from '../../../src-enclave/federation/server/study-fil
 import { expectSendable } from '../../../src-enclave/workflows/runs/plan/sent-adapter.ts';
 import { makeStudyOnDisk, simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 
 it('the operator’s file has all that a server needs, also when it is in a mounted folder, but not the office’s key', async () => {
   const { study, terms, folder } = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
   const office = readOfficeFolder(study);
-  const file = await writeForOperator(office, 'wss://study.example:7443', simulatedPolicy);
+  const file = expectDefined(
+    await writeForOperator(office, 'wss://study.example:7443', simulatedPolicy),
+    'server file',
+  );
   const mounted = join(folder, 'mounted');
   mkdirSync(mounted);
   cpSync(file, join(mounted, 'small.cloister-server'));

@@ -67,6 +67,7 @@ it('does not let a hospital agree in the app until it has decided on codes that 
     openDataset: unused,
     folderKey: async () => null,
     padFolder: unused,
+    storedBook: unused,
     records: emptyRecords(),
     nowMs: () => 0,
   });

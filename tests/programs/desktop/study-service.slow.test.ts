@@ -17,6 +17,7 @@ const serviceOf = (dataRoot: string) =>
     openDataset: nobody,
     folderKey: async () => null,
     padFolder: nobody,
+    storedBook: nobody,
     records: emptyRecords(),
     nowMs: () => 0,
   }).handlers;

@@ -6,6 +6,16 @@ export const members = {
   changed:
     'The key of {{hospital}} has changed: {{keys}} keys were sent under that name. Ask that hospital whether it has joined from {{keys}} computers or folders. If it has not, somebody is posing as it',
   confirmed: 'This hospital has confirmed the code, and accepts no other key',
+  known: 'Every hospital has the identity that you confirmed in an earlier study, so the code needs no comparison',
+  awaiting: 'The hospitals so far are known. This hospital waits for the others, and contributes nothing until then',
+  differ: 'The members differ from those that this hospital knows: {{changes, list}}',
+  changes: {
+    added: '{{hospital}} is new',
+    changed: '{{hospital}} has another identity or a second key',
+    missing: '{{hospital}} is missing',
+  },
+  acceptAbsence:
+    'To continue with only the hospitals that it covers, confirm the code. They are known, so it needs no comparison',
   asked: 'This hospital contributes nothing until the code is confirmed',
   unconfirmed:
     'The code is not confirmed, so this hospital is trusting the study office, which could pose as the other hospitals and read this hospital’s contribution',

@@ -49,6 +49,8 @@ export const auditActions = [
   'software.approved',
   'members.confirmed',
   'office.trusted',
+  'member.forgotten',
+  'identity.replaced',
   'labels.confirmed',
   'study.paused',
   'study.resumed',

@@ -23,6 +23,8 @@ import { padWantedSchema } from './pad-use.ts';
 import { participationSchema } from '../results/stage-record.ts';
 import { failureSchema } from '../results/run-record.ts';
 import { warningCodeSchema } from '../results/warning-code.ts';
+import { memberQuestionSchema } from './known-members.ts';
+import { fetchedOffersSchema } from './consortium.ts';
 
 /** The terminal prints these messages, so their length is not limited. */
 const wholeFailureSchema = failureSchema.extend({ detail: z.string() });
@@ -247,6 +249,10 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('data-wanted'), publicKey: z.string() }),
   /** Requests the key that seals the study's folder. The response is `data-granted`. */
   z.object({ kind: z.literal('key-wanted'), publicKey: z.string() }),
+  /** Asks the keeper of the hospital's identity and known members. The response is `data-granted`. */
+  z.object({ kind: z.literal('member-asked'), question: memberQuestionSchema }),
+  /** What a consortium's server has for this hospital. The offers are still encrypted. */
+  z.object({ kind: z.literal('offers-fetched'), fetched: fetchedOffersSchema }),
   /** Asks for permission to train a round. `learning` is what the round charges to the privacy budget, or null without DP-SGD. */
   z.object({ kind: z.literal('round-wanted'), learning: privacySpendSchema.nullable() }),
   /** A request to an engine that the parent process runs. `src-enclave/ml/engine/remote/messages.ts` defines the requests and replies. */

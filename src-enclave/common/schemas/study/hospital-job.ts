@@ -196,6 +196,10 @@ export const askingJobSchema = leavingJobSchema.omit({ isLeaving: true, takesBac
 });
 export type AskingJob = z.infer<typeof askingJobSchema>;
 
+/** A job that asks a consortium's server for this hospital's offers. The parent's `MemberKeeper` says which server. */
+export const fetchingJobSchema = z.strictObject({ isFetching: z.literal(true) });
+export type FetchingJob = z.infer<typeof fetchingJobSchema>;
+
 /** The study office's job: it fetches the study's status from the server, saves the results and sends orders. It reads no data. */
 export const officeJobSchema = z.strictObject({
   isOffice: z.literal(true),

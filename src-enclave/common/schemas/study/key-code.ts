@@ -28,6 +28,11 @@ export function membersCode(termsHash: string, keys: readonly string[]): string 
   return digitsOf(utf8ToBytes(JSON.stringify(['cloister members code 1', termsHash, keys.toSorted()])), membersGroups);
 }
 
+/** Returns the fingerprint of a hospital's identity. @param identity The public key, in base64. */
+export function identityCode(identity: string): string {
+  return digitsOf(utf8ToBytes(`cloister identity code 1 ${identity}`), groups);
+}
+
 function digitsOf(content: Uint8Array, length: number): string {
   const digest = sha512(content);
   return Array.from({ length }, (_, group) => {

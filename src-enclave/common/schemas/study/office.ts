@@ -150,7 +150,7 @@ export const officeClaimSchema = z.strictObject({
   device: z.base64().max(128),
 });
 
-/** A task for the study office's process: an order to the server, or something that needs no server. */
+/** A task for the study office's process: an order to the study's server, or something that needs no running study. */
 export const officeTaskSchema = z.discriminatedUnion('kind', [
   ...officeOrderSchema.options,
   /** Issues a new invitation with the same server address and policy as the previous ones. */
@@ -160,6 +160,8 @@ export const officeTaskSchema = z.discriminatedUnion('kind', [
     days: z.number().positive().max(3650),
     validates: z.literal(true).optional(),
   }),
+  /** Submits a further study to its consortium's server, or renews its offers. The hospitals in `byFile` get invitation files instead. */
+  z.strictObject({ kind: z.literal('offer'), days: z.number().positive().max(3650), byFile: z.array(hospital) }),
 ]);
 export type OfficeTask = z.infer<typeof officeTaskSchema>;
 
@@ -189,6 +191,12 @@ export type OfficeStudy = z.infer<typeof officeStudySchema>;
 export const officeNewsSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('study'), study: officeStudySchema }),
   z.object({ kind: z.literal('invited'), hospital: z.string(), file: z.string() }),
+  /** The server has the study and an offer for each of `hospitals`. The office must send the other hospitals their `files`. */
+  z.object({
+    kind: z.literal('offered'),
+    hospitals: z.array(z.string()),
+    files: z.array(z.object({ hospital: z.string(), file: z.string() })),
+  }),
   z.object({ kind: z.literal('view'), view: officeViewSchema }),
   z.object({ kind: z.literal('saved'), round, folder: z.string() }),
   z.object({ kind: z.literal('reported'), file: z.string() }),

@@ -75,6 +75,15 @@ export const termFieldsSchema = z.strictObject({
   mayAddHospitals: z.literal(true).optional(),
   /** True if the hospitals make the keys for their secure sums themselves. If absent, the study office issues them. */
   ownKeys: z.literal(true).optional(),
+  /** Present if the hospitals have lasting identities, so that the office can start further studies with the same key. */
+  consortium: z
+    .strictObject({
+      /** Present in a further study. It gives the study its own hash, and so its own secrets. */
+      nonce: hash.optional(),
+      /** True if the office submits the study to a running server. If absent, the operator starts a server for it. */
+      isSubmitted: z.literal(true).optional(),
+    })
+    .optional(),
   /** True if the server admits only hospitals that pass attestation against the policy's `hospitals` section. */
   attestsHospitals: z.literal(true).optional(),
   /** True if hospitals may use the model only inside Cloister, and only the study office may take it. */

@@ -8,6 +8,7 @@ import { base64Of } from '../../wire/secure-sum.ts';
 import { ownLatenessSchema } from './lateness.ts';
 import { shortageSchema } from './shortage.ts';
 import { standingSchema } from './standing.ts';
+import { cardSchema } from './consortium.ts';
 import { nameInStudySchema } from './count-terms.ts';
 import { noPolicy } from './unattested.ts';
 import { termsSchema } from './valid-terms.ts';
@@ -60,6 +61,8 @@ const invitationBodySchema = z.strictObject({
   peersSecret: base64Of(32).optional(),
   /** The credentials that replace `peersSecret` for secure aggregation in synchronous training, and add to it on an unattested server. */
   membership: membershipSchema.optional(),
+  /** The secret that authenticates the hospital's card, and helps to encrypt its offers. An offer has none, and the server never has one. */
+  offerSecret: base64Of(32).optional(),
   /** The text of the attestation policy file, exactly as both sides hash it. */
   policy: z.string().min(2).max(1_000_000),
   /** The PEM certificates of the authority that signed a SuperLink's certificate. If absent, this computer's trust store is used. */
@@ -91,6 +94,8 @@ export const claimSchema = z.strictObject({
   process: base64Of(16),
   /** The attestation evidence of the hospital's machine if the terms require it, in the same format as a server's. */
   machine: z.string().optional(),
+  /** Present if the terms have `consortium`. The server passes it on to the study office. */
+  card: cardSchema.optional(),
 });
 export type HospitalClaim = z.infer<typeof claimSchema>;
 

@@ -1,4 +1,4 @@
-// Implements `cloister serve`, which runs the server enclave of one study. Its log goes to stderr as one JSON object per line, and never
+// Implements `cloister serve`, which runs the server enclave of a consortium's studies. Its log goes to stderr as one JSON object per line, and never
 // includes the content of messages.
 
 import { pino } from 'pino';
@@ -98,11 +98,13 @@ export async function serve(file: string | null, { given, context, tell, print }
     if (process.connected) process.once('disconnect', resolve);
     else if (process.send !== undefined) resolve();
   });
-  const sentence = serving.server.status();
-  const next = serving.server.isFinished
-    ? ''
-    : ' To resume the study, start the server again with the same state folder.';
+  const { server, consortium } = serving;
+  const sentence = server.status();
+  const further = consortium.studies
+    .slice(1)
+    .map((one) => `${one.terms.title}: ${withLocalTimes(one.server.status())}`);
+  const next = consortium.isFinished ? '' : ' To resume the study, start the server again with the same state folder.';
   await serving.close();
   watch.stop();
-  print({ status: sentence }, `Stopped. ${withLocalTimes(sentence)}${next}`);
+  print({ status: sentence }, [`Stopped. ${withLocalTimes(sentence)}${next}`, ...further]);
 }

@@ -40,6 +40,9 @@ import { countLines, keptLines } from '../../../reports/describe-counts.ts';
 import { localTime, withLocalTimes } from '../../../reports/local-time.ts';
 import { grantJson } from '../../../security/storage/key-grant.ts';
 import { isSealedStudy } from '../../hospital/folder-identity.ts';
+import { simulatedBook, storedBook } from '../../../data/registry/member-book.ts';
+import { studyKeeper } from '../../../workflows/runs/consortium/membership.ts';
+import { offeredStudy } from './check-offers.ts';
 
 /**
  * Events about the current state of the connection. They are not shown when they are replayed from an earlier invocation of the command.
@@ -132,13 +135,17 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
 }
 
 /** @throws Failure. */
-export async function joinStudy(file: string, asked: Invocation): Promise<void> {
+export async function joinStudy(file: string | null, asked: Invocation): Promise<void> {
   await withDatasets(asked, async (datasets) => await join(file, datasets, asked));
 }
 
-async function join(file: string, { flags: given, open, store }: WithDatasets, asked: Invocation): Promise<void> {
+async function join(
+  file: string | null,
+  { flags: given, open, store }: WithDatasets,
+  asked: Invocation,
+): Promise<void> {
   const { context, tell, print } = asked;
-  const joined = await joinedStudy(file, given, context);
+  const joined = await joinedStudy(file ?? (await offeredStudy(store, asked)), given, context);
   const { checked, terms, link } = joined;
   const { termsHash } = checked;
   const { hospital, validates } = checked.invitation;
@@ -180,6 +187,8 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const refusals = job.data.data === null ? null : ((await open.refusals?.()) ?? null);
   const grantKey = async (publicKey: string) =>
     grantJson(publicKey, { key: stored?.vault.folderKey(termsHash) ?? null, refusals });
+  const book = terms.isSimulated ? simulatedBook(context.dataRoot, hospital) : storedBook((await store()).vault);
+  const member = studyKeeper(book, checked, link.server, context.nowMs);
   await confineJoin(job, stored, asked);
   let [up, down] = [0, 0];
   let last: Extract<HospitalEvent, { kind: 'finished' }> | null = null;
@@ -224,6 +233,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       job,
       permit,
       grantKey,
+      member,
       study: terms.id,
       ...(shielding && { shielding: { ...shielding, threads } }),
       ...evidence,

@@ -15,7 +15,7 @@ export async function confineJoin(
   stored: Pick<HospitalData, 'datasets'> | null,
   { given, context }: Invocation,
 ): Promise<void> {
-  const { ledger, vault } = dataFolders(context.dataRoot);
+  const { ledger, vault, simulatedMembers } = dataFolders(context.dataRoot);
   const { reads, own } = hospitalPlaces(job);
   const { tpm, tsmFolder, collateralFiles } = providerOptionsOf(given);
   const evidence = given['evidence'] === 'tsm' ? [tsmFolder] : given['evidence'] === 'tpm' && tpm ? [tpm] : [];
@@ -23,7 +23,7 @@ export async function confineJoin(
     // An operator replaces collateral files while the study runs, and a rule for the old file would not cover the new one.
     reads: [...reads, ...collateralFiles.map(dirname), ...(stored === null ? [] : eventsOfStudies(stored))],
     own: [...own, ...evidence, ...(stored === null ? [] : [vault])],
-    made: [ledger, job.folder, job.storeRoot],
+    made: [ledger, job.folder, job.storeRoot, simulatedMembers],
   });
 }
 

@@ -9,7 +9,7 @@ import {
   type MembersView,
 } from '../../../common/schemas/study/members.ts';
 import type { InvitationBody } from '../../../common/schemas/study/study.ts';
-import { renderMessage } from '../../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../../common/i18n/sentence.ts';
 import type { GivenFlags } from '../invocation.ts';
 import { optionalText } from '../read-flags.ts';
 
@@ -45,5 +45,7 @@ export function describeMembers(view: MembersView): string {
   const text = membersSentences(view, {})
     .map((says) => `${renderMessage(says)}.`)
     .join(' ');
-  return `The members’ code is ${view.code}. ${text}`;
+  return view.state === 'known'
+    ? `${renderMessage(sentence('members.known'))}.`
+    : `The members’ code is ${view.code}. ${text}`;
 }

@@ -1,5 +1,6 @@
 // Finds the study folder and the connection settings for an invitation, for `cloister join`, `leave` and `ask`.
 
+import { existsSync } from 'node:fs';
 import { dataFolders } from '../../../common/base/data-root.ts';
 import { Failure, hasCode } from '../../../common/base/failure.ts';
 import { readInvitation, type CheckedInvitation } from '../../../security/channel/invitation.ts';
@@ -11,6 +12,7 @@ import { isServerAddress } from '../../../common/schemas/study/study.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { GivenFlags } from '../invocation.ts';
 import { optionalText, readOr } from '../read-flags.ts';
+import { studyIdSchema } from '../../../common/schemas/study/study-record.ts';
 
 export type JoinedStudy = Awaited<ReturnType<typeof joinedStudy>>;
 
@@ -37,11 +39,14 @@ async function shelfWithBook(shelves: readonly (string | null)[], { invitation, 
 }
 
 /**
- * Reads this hospital's invitation, from a file or from the folder that the study office delivered. `stored` is its earlier agreement to the same terms, if there is one.
+ * Reads this hospital's invitation, from a file, the folder that the study office delivered, or the study folder with this ID.
+ * `stored` is its earlier agreement to the same terms, if there is one.
  * @throws Failure invitation-invalid, option-invalid.
  */
 export async function joinedStudy(named: string, given: GivenFlags, { dataRoot }: Pick<CliContext, 'dataRoot'>) {
-  const file = invitationFileIn(named);
+  const offered = StudyFolder.of(dataRoot, named);
+  const isId = !existsSync(named) && studyIdSchema.safeParse(named).success && offered.hasInvitation();
+  const file = invitationFileIn(isId ? offered.path : named);
   const unreadable = `Cannot read ${file}. Pass the invitation file from the study office.`;
   const text = readOr(file, unreadable, 'invitation-invalid');
   const officeKey = optionalText(given, 'officeKey');

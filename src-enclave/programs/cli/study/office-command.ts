@@ -13,6 +13,7 @@ import {
 import type { Invocation, GivenFlags } from '../invocation.ts';
 import { requiredText, optionalText, readPolicy } from '../read-flags.ts';
 import type { OfficeAction } from './office-flags.ts';
+import { offerAgain } from './offer-command.ts';
 import { changeOfficePassphrase, officePassphrase } from './office-passphrase.ts';
 import { runHospital } from './run-hospital-process.ts';
 import type { OfficeAccount } from '../../../common/schemas/study/account/account-types.ts';
@@ -28,7 +29,11 @@ import { resultOfOffice } from '../../../common/schemas/results/result-model.ts'
 import { sayStages } from '../../../common/i18n/stage-messages.ts';
 
 /** @throws Failure option-invalid. */
-function orderOf(action: Exclude<OfficeAction, 'passphrase'>, given: GivenFlags, nowMs: number): OfficeOrder | null {
+function orderOf(
+  action: Exclude<OfficeAction, 'passphrase' | 'offer'>,
+  given: GivenFlags,
+  nowMs: number,
+): OfficeOrder | null {
   switch (action) {
     case 'show':
     case 'follow':
@@ -67,6 +72,7 @@ const done: Readonly<Record<Exclude<OfficeOrder['kind'], 'end'>, string>> = {
 /** @throws Failure. */
 export async function runOfficeCommand(action: OfficeAction, folder: string, asked: Invocation): Promise<void> {
   if (action === 'passphrase') return await changeOfficePassphrase(folder, asked);
+  if (action === 'offer') return await offerAgain(folder, asked);
   const { given, isJson, context, say, tell, print } = asked;
   const order = orderOf(action, given, context.nowMs());
   const known: { view?: OfficeView; terms?: StudyTerms; report?: string; invitation?: string } = {};
@@ -98,6 +104,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
       case 'invited':
         known.invitation = news.file;
         return say(`Send the hospital its new invitation: ${news.file}`);
+      case 'offered':
       case 'carried-out':
     }
   };

@@ -1,6 +1,7 @@
 // Declares the actions of `cloister office` and their flags. They are the requests that a study office can send to its running server.
 
-import { officeKeyGroup, output, type Flag, type FlagGroup } from '../flags.ts';
+import { byFileFlag, officeKeyGroup, output, type Flag, type FlagGroup } from '../flags.ts';
+import { invitedDays } from '../../../common/schemas/study/invited-days.ts';
 
 const usual: readonly FlagGroup[] = [officeKeyGroup, output];
 const asks = (...flag: Flag): readonly FlagGroup[] => [['Options:', flag], ...usual];
@@ -18,6 +19,11 @@ const passphrase: readonly FlagGroup[] = [
   ...usual,
 ];
 
+const offer: readonly FlagGroup[] = [
+  ['Options:', ['--days <n>', 'days until an unused offer expires', String(invitedDays)], byFileFlag],
+  ...usual,
+];
+
 const aStudy = { '<folder>': 'study folder created by cloister study' };
 
 export const officeCommands = [
@@ -31,6 +37,7 @@ export const officeCommands = [
   ['end', 'end the study at the last completed round, or cancel it after the feasibility check', usual, aStudy],
   ['free', 'free a hospital’s place and revoke its earlier invitations', hospital, aStudy],
   ['policy', 'renew the attestation policy without sending new invitations', policy, aStudy],
+  ['offer', 'submit a further study to the consortium’s server again, with new offers', offer, aStudy],
   ['passphrase', 'set, change or remove the passphrase of the study office’s key', passphrase, aStudy],
 ] as const;
 export type OfficeAction = (typeof officeCommands)[number][0];

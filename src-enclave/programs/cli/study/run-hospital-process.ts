@@ -21,7 +21,7 @@ type Shielding = Omit<AcceleratorChoice, 'of'>;
 
 export type TakePartOptions = Pick<
   HospitalProcessOptions,
-  'job' | 'grantKey' | 'onBytes' | 'onAnswer' | 'makeEvidence'
+  'job' | 'grantKey' | 'member' | 'onBytes' | 'onAnswer' | 'makeEvidence'
 > & {
   readonly onEvent: EventListener;
   /** The permission to use a registered dataset. Null if the rows come from a file. */

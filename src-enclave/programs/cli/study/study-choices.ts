@@ -277,6 +277,7 @@ export async function planStudy(
       ...start,
       ...measured,
       ...keys,
+      ...(!('flower' in study) && { consortium: {} }),
     },
     proposal,
     line,

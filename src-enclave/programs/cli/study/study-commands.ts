@@ -49,6 +49,9 @@ import { identifierOf, nameProblem, tidyName } from '../../../common/schemas/stu
 import { padSizesOf, statedRows } from '../../../ml/recipe/pad-need.ts';
 import { formatCount } from '../../../reports/format.ts';
 import { shellWord } from '../train/run-to-end.ts';
+import { earlierStudy, submit } from './study-after.ts';
+import { byFileFlag, describeOffered } from './offer-command.ts';
+import { furtherChoices } from '../../../workflows/studies/further-study.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -77,9 +80,17 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     officePassphraseFile: _own,
     plainOfficeKey: _plain,
     allowWithdrawn: _allowed,
-    ...given
+    after: _after,
+    byFile: _byFile,
+    ...own
   } = asked.given;
-  const { choices, proposal, like, aboutForm, whyInRounds, line: megabitsPerSecond } = await planStudy(given, context);
+  const after = await earlierStudy(asked);
+  const given = { ...after?.flags, ...own };
+  const planned = await planStudy(given, context);
+  const { proposal, like, aboutForm, whyInRounds, line: megabitsPerSecond } = planned;
+  const choices = after ? furtherChoices(planned.choices, after.folder, after.server !== null) : planned.choices;
+  byFileFlag(asked.given, choices);
+  if (after?.server) expectUsable(choices, after.server.server, after.server.policy);
   const place = placeFlags(given, choices);
   const aboutAdapter: string[] = [];
   const { terms, folder, wrapping } = await createOffice(path, choices, {
@@ -87,13 +98,14 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     chooseWrapping: async () => await newOfficeWrapping(choices.isSimulated, asked),
   });
   const warnings = [...aboutForm, ...aboutAdapter, ...flowerAppWarnings(given, terms)];
-  const advice = unattestedAdvice(terms);
+  const advice = after?.server ? [] : unattestedAdvice(terms);
   const { mode, linear, isLinearOnly } = decodeTerms(terms);
   const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, isLinearOnly)];
   const differences = like && differencesFrom(like, terms);
   const files = place === null ? null : await writeFilesToSend(folder, place);
   // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
+  const offered = after?.server ? await submit(folder, after.server, after.passphrase, asked) : null;
   const { officeKey } = folder;
   const code = confirmationCode(officeKey);
   const computer = usualComputer(context.storeRoot, context.cores);
@@ -107,6 +119,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       release: productVersion(),
       terms,
       ...files,
+      ...(offered && { offered }),
       ...(terms.channel === 'pad' && { padBookBytes: padSizesOf(terms).suggested }),
       ...(differences && { differences }),
       ...(warnings.length > 0 && { warnings }),
@@ -132,8 +145,8 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       `Study office key    ${officeKey}`,
       `Confirmation code   ${code}`,
       `Created ${path}. Do not share this folder: ${studyFiles.officeKey} and ${studyFiles.secret} are secret.`,
-      ...(terms.isSimulated && wrapping === null ? [] : [describeWrapping(wrapping)]),
-      ...(files === null ? ['Next, run cloister invite for each hospital.'] : nextSteps(path, terms, files)),
+      ...(after !== null || (terms.isSimulated && wrapping === null) ? [] : [describeWrapping(wrapping)]),
+      ...(offered ? ['', ...describeOffered(offered, terms), followHint(path)] : nextSteps(path, terms, files)),
     ],
   );
 }
@@ -182,22 +195,26 @@ const filesToSend = (terms: StudyTerms, { forOperator, invitations }: SentFiles)
   ),
 ];
 
-const nextSteps = (path: string, terms: StudyTerms, files: SentFiles): readonly string[] => [
-  '',
-  ...(terms.channel === 'pad'
-    ? [
-        `Next, run cloister pad issue ${shellWord(path)} DRIVE, and read the confirmation code to each hospital (by phone, for example).`,
-      ]
-    : filesToSend(terms, files)),
-  ...(terms.isSimulated
-    ? []
-    : [
-        'Before joining, each hospital imports its data, with an ethics approval for a study of the same title: cloister import FILE',
-      ]),
-  ...(files.forOperator === null
-    ? []
-    : [`To follow the study and download its results, run: cloister office follow ${shellWord(path)}`]),
-];
+const followHint = (path: string): string =>
+  `To follow the study and download its results, run: cloister office follow ${shellWord(path)}`;
+
+function nextSteps(path: string, terms: StudyTerms, files: SentFiles | null): readonly string[] {
+  if (files === null) return ['Next, run cloister invite for each hospital.'];
+  return [
+    '',
+    ...(terms.channel === 'pad'
+      ? [
+          `Next, run cloister pad issue ${shellWord(path)} DRIVE, and read the confirmation code to each hospital (by phone, for example).`,
+        ]
+      : filesToSend(terms, files)),
+    ...(terms.isSimulated
+      ? []
+      : [
+          'Before joining, each hospital imports its data, with an ethics approval for a study of the same title: cloister import FILE',
+        ]),
+    ...(files.forOperator === null ? [] : [followHint(path)]),
+  ];
+}
 
 /** Returns the server's address and policy for an invitation. Without flags, the values last stored with the study are used. */
 function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }: OfficeFolder): Place {

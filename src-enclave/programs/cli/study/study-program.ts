@@ -1,6 +1,6 @@
 // Declares the commands for studies between hospitals.
 
-import { output, studyFlags } from '../flags.ts';
+import { output, passphraseFlag, studyFlags, type FlagGroup } from '../flags.ts';
 import { officeCommands } from './office-flags.ts';
 import { inviteFlags, joinFlags, leaveFlags, placeFreeFlags, serveFlags, askFlags } from './study-flags.ts';
 import {
@@ -20,7 +20,8 @@ import { imageCommands } from '../server/image-flags.ts';
 import { actions, type TopCommand } from '../program-parts.ts';
 
 const aServer = { '<state>': 'state folder of cloister serve' };
-const joined = { '<invitation>': 'invitation file that this hospital joined with' };
+const joined = { '<invitation>': 'invitation file that this hospital joined with, or the ID of an offered study' };
+const storedData: readonly FlagGroup[] = [['Options:', passphraseFlag], output];
 
 export const studyCommands: readonly TopCommand[] = [
   {
@@ -47,7 +48,7 @@ export const studyCommands: readonly TopCommand[] = [
     name: 'serve',
     role: 'server',
     arguments: { '[file]': 'server file from the study office, with all settings except the state folder' },
-    summary: 'run a study’s server',
+    summary: 'run the server of a study and of its consortium’s further studies',
     description:
       'Runs a study’s server, which provides attestation evidence to the hospitals and aggregates their model updates.',
     flags: serveFlags,
@@ -60,14 +61,47 @@ export const studyCommands: readonly TopCommand[] = [
   {
     name: 'join',
     role: 'hospital',
-    arguments: { '<invitation>': 'invitation file from the study office' },
+    arguments: {
+      '[invitation]': 'invitation file, or the ID of an offered study; without it, the consortium’s offer is fetched',
+    },
     summary: 'join a study as a hospital',
     description:
       'Shows a study’s terms for approval, checks the server against the attestation policy, and trains on this hospital’s data.',
     flags: joinFlags,
     commonFlags: commonFlags.join,
     examples: joinExamples,
-    run: async (asked, file = '') => await (await import('./join-command.ts')).joinStudy(file, asked),
+    run: async (asked, file) => await (await import('./join-command.ts')).joinStudy(file ?? null, asked),
+  },
+  {
+    name: 'offers',
+    role: 'hospital',
+    summary: 'ask this hospital’s consortia for new studies',
+    description:
+      'Verifies the server of each consortium that this hospital has joined, and lists the studies that await approval. It sends nothing about the hospital’s data.',
+    flags: storedData,
+    examples: [['offers', 'list the studies that await approval']],
+    run: async (asked) => await (await import('./check-offers.ts')).listOffers(asked),
+  },
+  {
+    name: 'members',
+    role: 'hospital',
+    summary: 'list and forget known hospitals, and replace this hospital’s identity',
+    description:
+      'Manages the hospitals that a confirmed members’ code has made known, with which later studies need no comparison.',
+    examples: [
+      ['members list', 'show the known hospitals'],
+      ['members forget birch', 'compare the code again in the next study with Birch'],
+      ['members replace-identity', 'revoke the identity in a lost backup'],
+    ],
+    commands: actions(
+      [
+        ['list', 'show each consortium’s known hospitals', storedData],
+        ['forget', 'forget a hospital in every consortium', storedData, { '<hospital>': 'name of the hospital' }],
+        ['replace-identity', 'revoke this hospital’s identity, and make a new one', storedData],
+      ],
+      async (action, asked, value) =>
+        await (await import('./members-commands.ts')).runMembersCommand(action, asked, value),
+    ),
   },
   {
     name: 'ask',

@@ -39,6 +39,8 @@ import type { LocalRecords } from '../../../workflows/runs/release/withdrawals.t
 import { grantJson } from '../../../security/storage/key-grant.ts';
 import { isSealedStudy } from '../../hospital/folder-identity.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
+import { simulatedBook, type BookStore } from '../../../data/registry/member-book.ts';
+import { studyKeeper } from '../../../workflows/runs/consortium/membership.ts';
 
 type Calls = Handlers<EnclaveContract>['studies'];
 type ChosenTable = Extract<Parameters<Calls['agree']>[0]['data'], { path: string }>;
@@ -64,6 +66,8 @@ type StudyServiceOptions = {
   readonly padFolder: (book: string) => Promise<string>;
   /** Returns the key that seals a study's folder, or null while the stored data is locked or absent. */
   readonly folderKey: (termsHash: string) => Promise<FolderKey | null>;
+  /** Returns the member book in the stored data. @throws Failure vault-locked. */
+  readonly storedBook: () => BookStore;
   readonly records: LocalRecords;
   readonly nowMs: () => number;
 };
@@ -315,6 +319,14 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const isOfFile = agreement.data !== null && 'path' in agreement.data;
       const refusals = isOfFile ? ((await openDataset.refusals?.()) ?? null) : null;
       return { sealed: grantJson(publicKey, { key, refusals }) };
+    },
+
+    async askMember({ id, question }) {
+      const { folder, agreement } = await agreed(id);
+      const checked = await folder.invitation();
+      const { terms, hospital } = checked.invitation;
+      const book = terms.isSimulated ? simulatedBook(dataRoot, hospital) : options.storedBook();
+      return await studyKeeper(book, checked, agreement.command?.server ?? null, nowMs)(question);
     },
 
     ...uses,

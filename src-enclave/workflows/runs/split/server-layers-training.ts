@@ -7,7 +7,7 @@ import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { planNoise } from '../../../security/privacy/plan-noise.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { CutExamples } from '../../../federation/server/hidden-states.ts';
-import type { OpenServerLayers } from '../../../federation/server/serve-study.ts';
+import type { OpenServerLayers } from '../../../federation/server/open-study.ts';
 import { cutLimits } from '../../../ml/training/activations/cut-parts.ts';
 import { textsSha256 } from '../../../ml/training/batching/encode.ts';
 import { BackModel } from '../../../ml/training/activations/split-answers.ts';

@@ -215,6 +215,8 @@ export const activity: Translation<typeof english> = {
       'software-approved': 'Neue Serversoftware freigegeben',
       'members-confirmed': 'Mitgliedercode bestätigt',
       'office-trusted': 'Der Studienleitung ohne Mitgliedercode vertraut',
+      'member-forgotten': 'Bekanntes Krankenhaus vergessen',
+      'identity-replaced': 'Identität dieses Krankenhauses ersetzt',
       'labels-confirmed': 'Labels für eine Studie bestätigt',
       'study-paused': 'Studie angehalten',
       'evidence-checked': 'Attestierung des Servers geprüft',

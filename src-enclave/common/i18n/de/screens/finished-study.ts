@@ -39,6 +39,10 @@ export const finishedStudy: Translation<typeof english> = {
       text: 'Seine Software wurde nicht geprüft, und sein Betreiber konnte alles sehen, was er sah.',
     },
     simulated: { title: 'Simulierte Attestierung', text: 'Am Server wurde nichts geprüft.' },
+    membersKnown: {
+      title: 'Mitglieder bekannt',
+      text: 'Jedes Krankenhaus hatte die Identität, die dieses Krankenhaus in einer früheren Studie bestätigt hat.',
+    },
     codeConfirmed: {
       title: 'Mitgliedercode bestätigt',
       text: 'Dieses Krankenhaus hat bestätigt, dass die Schlüssel den anderen Krankenhäusern gehören.',

@@ -208,6 +208,8 @@ export const activity = {
       'software-approved': 'New server software approved',
       'members-confirmed': 'Members’ code confirmed',
       'office-trusted': 'Chose to trust the study office instead of comparing the members’ code',
+      'member-forgotten': 'Known hospital forgotten',
+      'identity-replaced': 'This hospital’s identity replaced',
       'labels-confirmed': 'Labels confirmed for a study',
       'study-paused': 'Study paused',
       'evidence-checked': 'Server attestation checked',

@@ -30,6 +30,10 @@ export const finishedStudy = {
       text: 'Its software was not verified, and its operator could see everything that it saw.',
     },
     simulated: { title: 'Simulated attestation', text: 'Nothing about the server was verified.' },
+    membersKnown: {
+      title: 'Members known',
+      text: 'Every hospital had the identity that this hospital confirmed in an earlier study.',
+    },
     codeConfirmed: {
       title: 'Members’ code confirmed',
       text: 'This hospital confirmed that the keys belong to the other hospitals.',
