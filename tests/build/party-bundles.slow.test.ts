@@ -35,7 +35,7 @@ type Permitted = { readonly paths: readonly string[]; readonly packages: readonl
 const ofAll: Permitted = {
   paths: names(
     'common/ security/attestation/ security/channel/ security/confinement/ security/privacy/ security/secagg/ security/storage/',
-    'migrations/ ml/ federation/shared/ federation/participants/ federation/counts/ programs/support/',
+    'security/consortium/ migrations/ ml/ federation/shared/ federation/participants/ federation/counts/ programs/support/',
   ),
   packages: names(
     'zod cborg @noble/ciphers @noble/hashes @noble/post-quantum',

@@ -95,15 +95,32 @@ export class ConsortiumServer {
 
   /** Lets each study do its periodic work, and closes the finished ones that are idle. */
   tick(): void {
-    for (const study of this.studies) study.tick();
+    this.first.tick();
     for (const [hash, study] of this.#open)
-      if (study.server.isFinished && study.isIdleFor(idleMs)) this.#retire(hash, study).catch(() => {});
+      this.#isolated(hash, () => {
+        study.tick();
+        if (study.isIdleFor(idleMs) && study.isOver) this.#retire(hash, study).catch(() => {});
+      });
   }
 
   async close(): Promise<void> {
     await this.#inTurn(async () => {
       for (const study of this.studies) await study.close();
     });
+  }
+
+  /** Does work for one study, and logs its failure instead of letting it reach the others. */
+  #isolated<Result>(hash: string, work: () => Result): Result | null {
+    try {
+      return work();
+    } catch (error) {
+      this.#logFailure(hash, error);
+      return null;
+    }
+  }
+
+  #logFailure(study: string, error: unknown): void {
+    this.#options.log('study-failed', { study, code: error instanceof Failure ? error.code : 'internal' });
   }
 
   #folderOf(hash: string): string {
@@ -117,7 +134,7 @@ export class ConsortiumServer {
 
   #unfinished(): readonly string[] {
     return this.#submitted().filter(
-      (hash) => !(this.#open.get(hash)?.server.isFinished ?? existsSync(join(this.#folderOf(hash), finishedFile))),
+      (hash) => !(this.#open.get(hash)?.isOver ?? existsSync(join(this.#folderOf(hash), finishedFile))),
     );
   }
 
@@ -139,7 +156,7 @@ export class ConsortiumServer {
       this.#open.set(hash, study);
       return study;
     } catch (error) {
-      log('study-not-opened', { code: error instanceof Failure ? error.code : 'internal' });
+      this.#logFailure(hash, error);
       throw error;
     }
   }
@@ -161,9 +178,9 @@ export class ConsortiumServer {
       onAdmitted,
       offersFor: (identity) =>
         [...this.#open].flatMap(([hash, { server }]) =>
-          this.#records
-            .offersOf(this.#folderOf(hash))
-            .filter((offer) => offer.identity === identity && server.awaitsEnrolment(offer.hospital)),
+          (this.#isolated(hash, () => this.#records.offersOf(this.#folderOf(hash))) ?? []).filter(
+            (offer) => offer.identity === identity && server.awaitsEnrolment(offer.hospital),
+          ),
         ),
       submit: async (submission, adapter) => await this.#inTurn(async () => await this.#submit(submission, adapter)),
     });

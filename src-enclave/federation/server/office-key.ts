@@ -105,6 +105,24 @@ export async function protectOfficeKey(
   await writeFileAtomically(keyFile(folder), text, 0o600);
 }
 
+/**
+ * Gives the other studies of a consortium the protection that their key has in `folder`, so that none keeps an old passphrase.
+ * @param others Study folders, of which those with another key or without a readable one are left alone.
+ * @returns The folders that were changed.
+ */
+export async function shareProtection(folder: string, others: readonly string[]): Promise<readonly string[]> {
+  const [{ publicKey }, text] = [readOfficeKey(folder), readFileSync(keyFile(folder), 'utf8')];
+  const changed = others.filter((other) => {
+    try {
+      return readFileSync(keyFile(other), 'utf8') !== text && readOfficeKey(other).publicKey.equals(publicKey);
+    } catch {
+      return false;
+    }
+  });
+  for (const other of changed) await writeFileAtomically(keyFile(other), text, 0o600);
+  return changed;
+}
+
 /** Returns the content of the key's file, which is unprotected if `wrapping` is null. @throws As `wrapKey` does. */
 export async function officeKeyText(key: KeyObject, wrapping: Wrapping | null): Promise<string> {
   if (wrapping === null) return key.export({ type: 'pkcs8', format: 'pem' }).toString();

@@ -15,6 +15,7 @@ import type { ServerLayersWork } from './server-layers.ts';
 import type { StudyFiles } from './study-files.ts';
 import type { StudyServerOptions } from './study-server-options.ts';
 import { StudyServer } from './study-server.ts';
+import { pendingCount } from '../../common/schemas/study/counts.ts';
 
 export type OpenServerLayers = ServerLayersWork & { readonly close: () => Promise<void> };
 
@@ -85,6 +86,11 @@ export class OpenStudy {
 
   get maxConnections(): number {
     return 2 * this.server.hospitalCount + spareConnections;
+  }
+
+  /** True if training has ended and no counts are awaited. */
+  get isOver(): boolean {
+    return this.server.isFinished && pendingCount(this.server.view().counts) === undefined;
   }
 
   isIdleFor(ms: number): boolean {

@@ -27,7 +27,7 @@ export const logLevels = {
   'pad-book-needed': 'warn',
   'policy-expired': 'error',
   'state-not-saved': 'error',
-  'study-not-opened': 'error',
+  'study-failed': 'error',
   'training-failed': 'error',
 } as const satisfies Readonly<Record<string, 'info' | 'warn' | 'error'>>;
 type LogEvent = keyof typeof logLevels;

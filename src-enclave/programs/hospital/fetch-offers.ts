@@ -20,7 +20,11 @@ import { asRefusal, type Connect } from './hospital-connection.ts';
 const timeoutMs = 120_000;
 
 /** @throws Failure if the server cannot be reached or verified; the signal's reason if it is stopped. */
-export async function fetchOffers(data: DataQuestions, connect: Connect, stop: AbortSignal): Promise<FetchedOffers> {
+export async function fetchOffers(
+  data: Pick<DataQuestions, 'member'>,
+  connect: Connect,
+  stop: AbortSignal,
+): Promise<FetchedOffers> {
   const grant = expectDefined(await data.member?.grant(), 'member grant');
   const { isSimulated, serverKey } = grant.server;
   expectServerAllowed({ isSimulated, unattested: serverKey === undefined ? undefined : { serverKey } });

@@ -55,7 +55,8 @@ export async function offerStudy(
     const directory = mergeDirectory(office, readDirectory(path), await ask(link, { kind: 'directory' }));
     await writeDirectory(path, directory);
     const revoked = new Set(directory.revocations.map(({ identity }) => identity));
-    const offers = directory.cards.flatMap((card): Offer[] => {
+    // A hospital's image has no user who could take an offer.
+    const offers = (terms.attestsHospitals ? [] : directory.cards).flatMap((card): Offer[] => {
       const { hospital, identity } = card;
       if (!everyoneIn(terms).includes(hospital) || byFile.includes(hospital) || revoked.has(identity)) return [];
       return [sealOffer(office, card, invitationOf(folder, { hospital, server, policy, days, isOffer: true }))];

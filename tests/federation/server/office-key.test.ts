@@ -67,3 +67,19 @@ it('opens a key in the keystore only on its computer, until it is given a passph
   await protectOfficeKey(folder, [], passphrase, keystore);
   expect(privateKey.equals(await unlockOfficeKey(folder, [passphrase], noKeystore))).toBe(true);
 });
+
+it('gives a further study the same protected key, and changes the passphrase in both folders', async () => {
+  const { root, folder, run, study } = await office();
+  const environment = { CLOISTER_PASSPHRASE_FILE: writePassphrase(root) };
+  const [second, next] = [join(root, 'second'), join(root, 'next-passphrase')];
+  await run(study, environment);
+  const further = [...study.with(1, second), '--after', folder];
+  expect((await run([...further, '--plain-office-key'], environment)).text).toContain('keeps the protection');
+  expect((await run([...further, '--simulated'], environment)).exitCode).not.toBe(0);
+  expect(await run(further, environment)).toMatchObject({ exitCode: 0 });
+  const before = keyIn(folder);
+  expect(keyIn(second)).toBe(before);
+  writeFileSync(next, 'another long passphrase');
+  await run(['office', 'passphrase', second, '--new-passphrase-file', next], environment);
+  expect([keyIn(folder) === before, keyIn(folder) === keyIn(second)]).toEqual([false, true]);
+});

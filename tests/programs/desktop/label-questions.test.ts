@@ -9,6 +9,7 @@ import { makeStudyOnDisk, smallRecipe } from '../../support/federation/study-on-
 import { emptyRecords } from '../../support/local-records.ts';
 import { modelsInTest, openStewardData, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { simulatedBook } from '../../../src-enclave/data/registry/member-book.ts';
 
 const unused = async () => await Promise.reject(new TypeError('this test does not use it'));
 
@@ -67,7 +68,7 @@ it('does not let a hospital agree in the app until it has decided on codes that 
     openDataset: unused,
     folderKey: async () => null,
     padFolder: unused,
-    storedBook: unused,
+    storedBook: () => simulatedBook(temporaryFolder(), 'ash'),
     records: emptyRecords(),
     nowMs: () => 0,
   });

@@ -9,6 +9,7 @@ import { readInvitation } from '../../../src-enclave/security/channel/invitation
 import { makeStudyOnDisk } from '../../support/federation/study-on-disk.ts';
 import { emptyRecords } from '../../support/local-records.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { simulatedBook } from '../../../src-enclave/data/registry/member-book.ts';
 
 const nobody = async () => await Promise.reject(new TypeError('nothing is opened here'));
 const serviceOf = (dataRoot: string) =>
@@ -17,7 +18,7 @@ const serviceOf = (dataRoot: string) =>
     openDataset: nobody,
     folderKey: async () => null,
     padFolder: nobody,
-    storedBook: nobody,
+    storedBook: () => simulatedBook(dataRoot, 'ash'),
     records: emptyRecords(),
     nowMs: () => 0,
   }).handlers;

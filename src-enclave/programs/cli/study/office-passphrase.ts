@@ -3,7 +3,12 @@
 import { Failure, hasCode } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { officePath } from '../../../federation/server/office-folder.ts';
-import { hasPassphrase, protectOfficeKey, unlockOfficeKey } from '../../../federation/server/office-key.ts';
+import {
+  hasPassphrase,
+  protectOfficeKey,
+  shareProtection,
+  unlockOfficeKey,
+} from '../../../federation/server/office-key.ts';
 import { systemKeystore } from '../../../security/storage/keystore.ts';
 import type { Passphrase } from '../../../security/storage/vault-key.ts';
 import type { Wrapping } from '../../../security/storage/wrapped-key.ts';
@@ -11,6 +16,7 @@ import type { Invocation } from '../invocation.ts';
 import { askPassphrase, newPassphrase, newPassphraseSource, passphraseOf, readPassphrase } from '../open-hospital.ts';
 import { terminalPrompter } from '../prompter.ts';
 import { optionalText } from '../read-flags.ts';
+import { knownOffices, removedOffices } from '../../../workflows/host/known-offices.ts';
 
 const readingsOf = (typed: Passphrase | null): string[] =>
   typed === null ? [] : [typed.passphrase, ...(typed.otherReadings ?? [])];
@@ -84,6 +90,12 @@ export async function changeOfficePassphrase(study: string, asked: Invocation): 
   const readings = await officePassphrase(study, asked);
   const next = await nextPassphrase(asked);
   await protectOfficeKey(officePath(study), readings, next);
+  const { dataRoot } = asked.context;
+  const others = await shareProtection(officePath(study), [
+    ...(await knownOffices(dataRoot)),
+    ...(await removedOffices(dataRoot)),
+  ]);
+  for (const other of others) asked.say(`The study in ${other} has the same key, and was changed too.`);
   asked.print(
     { hasPassphrase: next !== null },
     next === null
