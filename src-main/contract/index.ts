@@ -222,14 +222,11 @@ export { linearForm, readingOf, askedLayers, maxQuestionLength } from '../../src
 export type { ServerProof } from '../../src-enclave/common/schemas/study/hospital-events.ts';
 export { adapterSentence, optionClauses, trainsEmbeddings } from '../../src-enclave/common/options/recorded.ts';
 export { formRanges } from '../../src-enclave/common/options/table.ts';
+export { privacyOf } from '../../src-enclave/common/schemas/study/short-term-risks.ts';
+export { shortTerms } from '../../src-enclave/common/schemas/study/short-terms.ts';
+export { isChangedRow, termChanges } from '../../src-enclave/common/schemas/study/term-changes.ts';
 export { describeServerView } from '../../src-enclave/common/schemas/study/server-view.ts';
-export {
-  labelMeanings,
-  modelOwnerSentence,
-  noisyStudy,
-  termRows,
-  type TermRow,
-} from '../../src-enclave/common/schemas/study/term-rows.ts';
+export { noisyStudy, termRows, type TermRow } from '../../src-enclave/common/schemas/study/term-rows.ts';
 export { aggregationClauses } from '../../src-enclave/common/wire/aggregation-clauses.ts';
 export { unconfirmedOf } from '../../src-enclave/common/schemas/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/common/schemas/tasks/spans/offsets.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { describeTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
 import { countFrameBody } from '../../src-enclave/common/wire/count-messages.ts';
 import { decodeTensorFrame } from '../../src-enclave/common/wire/tensor-frame.ts';
 import { areSealedRecords, openRecords } from '../../src-enclave/security/storage/sealed-records.ts';
@@ -53,7 +53,7 @@ async function searchStudy(flags: string, letters: readonly string[]) {
     found: [...found, ...inMessages, ...decoded.flatMap(({ tensors }) => wordsInTerms(tensors ?? new Map()))],
     inParts: wordsInBytes(aboutParts),
     showsHerLabel: messages.some(({ labels }) => (labels?.[2] ?? 0) > 0) || aboutParts.includes('"label":2'),
-    terms: describeTerms(study.terms).join('\n'),
+    terms: describeFullTerms(study.terms).join('\n'),
     read: (file: string) => readFileSync(join(folder, file), 'utf8'),
   };
 }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
-import { describeTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
 import { runHere } from '../support/cli-here.ts';
 import { writeEveryTask } from '../support/combinations.ts';
 import { wordsOf } from '../support/command-words.ts';
@@ -132,7 +132,7 @@ async function expectKeptRoundTold(flags: string, column: string, keptRound: num
     expect(told).not.toContainEqual(expect.objectContaining({ code: 'linear-stage-abandoned' }));
     expect(JSON.stringify(told).includes('1 training row has an entity that continues')).toBe(flags.includes(entities));
   }
-  const terms = describeTerms(readStudyFiles(join(own, 'study')).terms)
+  const terms = describeFullTerms(readStudyFiles(join(own, 'study')).terms)
     .join(' ')
     .replaceAll(/\s+/g, ' ');
   expect(terms).toContain('unless an earlier one is clearly better');

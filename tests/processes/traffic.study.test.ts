@@ -4,7 +4,7 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
-import { describeTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../src-enclave/programs/cli/study/describe-terms.ts';
 import { countFrameBody } from '../../src-enclave/common/wire/count-messages.ts';
 import { disclosuresOf, type DisclosureKind } from '../../src-enclave/common/schemas/study/disclosures.ts';
 import { readFrameHeader } from '../../src-enclave/common/wire/tensor-frame.ts';
@@ -157,7 +157,7 @@ it.each(Object.entries(modes))('%s sends only what its terms disclose', async (_
   expect(new Set(approved.map(({ kind }) => kind))).toEqual(new Set(['presence', ...disclosed, ...unused]));
   for (const { round: _round, topic: _topic, responses: _responses, ...entry } of logged)
     expect(approved).toContainEqual(expect.objectContaining(entry));
-  const printed = describeTerms(terms, reader).join('\n');
+  const printed = describeFullTerms(terms, reader).join('\n');
   // A line states this condition once, before all the items that depend on it.
   const condition = 'the following is sent only if the linear stage is abandoned: ';
   const conditional = printed

@@ -57,6 +57,7 @@ const sealedModelGroup: FlagGroup = ['A model that only the study office may tak
 
 export const simulateFlags = groupsOf(commandOptions.simulate);
 export const trainFlags = groupsOf(commandOptions.train);
+export const fullTermsFlag: Flag = ['--full-terms', 'print the full terms after their short table'];
 export const byFileFlag: Flag = [
   '--by-file <names>',
   'hospitals that get an invitation file instead of an offer, such as one that has lost its identity',
@@ -70,11 +71,14 @@ const furtherStudyGroup: FlagGroup = [
   byFileFlag,
 ];
 
-export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, furtherStudyGroup, newOfficeKeyGroup, [
-  'Withdrawal check:',
-  passphraseFlag,
-  allowWithdrawnFlag,
-]);
+export const studyFlags = groupsOf(commandOptions.study).toSpliced(
+  -1,
+  0,
+  furtherStudyGroup,
+  ['Terms:', fullTermsFlag],
+  newOfficeKeyGroup,
+  ['Withdrawal check:', passphraseFlag, allowWithdrawnFlag],
+);
 export const evaluateFlags = groupsOf(commandOptions.evaluate);
 export const generateFlags = groupsOf(commandOptions.generate).toSpliced(-1, 0, sealedModelGroup);
 export const answerFlags = groupsOf(commandOptions.answer).toSpliced(-1, 0, sealedModelGroup);

@@ -170,10 +170,10 @@ function NewStudy({
         {padBytes !== undefined && (
           <Note tone="info">{t('newStudy.padSize', { size: format.bytes(2 * padBytes) })}</Note>
         )}
-        {earlier && <TermDifferences earlier={earlier} terms={terms} />}
         <PlainTerms study={study} />
-        <CostCard terms={terms} />
         <AllTerms study={study} />
+        {earlier && <TermDifferences earlier={earlier} terms={terms} />}
+        <CostCard terms={terms} />
         {needsPassphrase && (
           <Card title={t('office.passphrase.title')}>
             <Form id={passphraseForm} className="stack loose vault-form" onSubmit={create}>

@@ -14,7 +14,6 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
 import { finishedAtMs } from '../study-page/next-steps.ts';
 import { AgreeCard } from './agree-card.tsx';
-import { AllTerms } from './all-terms.tsx';
 import { AskTab } from './ask-tab.tsx';
 import { HospitalsTab } from './hospitals-tab.tsx';
 import { LeaveTab } from './leave-tab.tsx';
@@ -22,7 +21,7 @@ import { StudyTag } from './study-tag.tsx';
 import { StudyActions } from './study-actions.tsx';
 import { StudyLive } from './study-live.tsx';
 import { SimulatedStudyBanner } from './simulated-banner.tsx';
-import { TermsTab } from './terms-tab.tsx';
+import { OfficeTermsTab, TermsTab } from './terms-tab.tsx';
 import { UnattestedTag } from './unattested.tsx';
 import { decodeTerms } from '../../../src-main/contract/index.ts';
 import './studies.css';
@@ -96,14 +95,7 @@ function TabBody({ roles, tab }: { readonly roles: StudyRoles; readonly tab: Stu
     case 'ask':
       return study && <AskTab study={study} key={study.id} />;
     case 'terms':
-      if (study === null)
-        return (
-          terms && (
-            <div className="page">
-              <AllTerms study={{ terms, hidingEpsilon: decodeTerms(terms).privacy?.epsilon ?? null }} />
-            </div>
-          )
-        );
+      if (study === null) return terms && <OfficeTermsTab terms={terms} />;
       return (
         <TermsTab study={study}>
           {study.state === 'invited' ? <AgreeCard study={study} key={study.id} /> : undefined}

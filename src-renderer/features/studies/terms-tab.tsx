@@ -1,7 +1,13 @@
-// The tab with a study's terms, both as a plain-language summary and in the full form that is hashed.
+// The tab with a study's terms, as a short table, as the full text, and in the form that is hashed.
 
 import type { ReactElement, ReactNode } from 'react';
-import { confirmationCode, hospitalNameIn, signedForm, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  confirmationCode,
+  decodeTerms,
+  hospitalNameIn,
+  signedForm,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
@@ -28,14 +34,24 @@ export function TermsTab({
   return (
     <div className="page">
       <PlainTerms study={study} />
+      <AllTerms study={study} more={useInvitationDetails(study)} />
       {children}
       {study.agreement === null ? null : <AgreementCard study={study} />}
       <HoursCard study={study} />
       {canHaveAccelerator(study) ? <AcceleratorChoice study={study} key={study.id} /> : null}
-      <AllTerms study={study} more={useInvitationDetails(study)} />
       <Disclosure title={t('studies.terms.full')}>
         <FullTerms study={study} />
       </Disclosure>
+    </div>
+  );
+}
+
+export function OfficeTermsTab({ terms }: Pick<StudyView, 'terms'>): ReactElement {
+  const study = { terms, hidingEpsilon: decodeTerms(terms).privacy?.epsilon ?? null };
+  return (
+    <div className="page">
+      <PlainTerms study={study} />
+      <AllTerms study={study} />
     </div>
   );
 }

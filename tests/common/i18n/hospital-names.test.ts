@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { termsHash } from '../../../src-enclave/security/channel/invitation.ts';
-import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import { nameInStudySchema } from '../../../src-enclave/common/schemas/study/count-terms.ts';
 import { identifierOf, nameProblem } from '../../../src-enclave/common/schemas/study/real-names.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
@@ -56,7 +56,7 @@ it('includes the names in the terms’ hash, and refuses misleading names', () =
 });
 
 it('shows names in terms, views and the server’s status', () => {
-  expect(describeTerms(sampleTerms({ names })).join('\n')).toContain('St. Mary’s Hospital, 北京协和医院');
+  expect(describeFullTerms(sampleTerms({ names })).join('\n')).toContain('St. Mary’s Hospital, 北京协和医院');
   expect(hospitalNameIn({ names }, 'constructor')).toBe('constructor');
   const view = { study: 'ash', hospitals: [{ hospital: 'ash' }], shortage: { left: ['birch', 'elm'], minimum: 2 } };
   expect(withHospitalNames({ names }, view)).toEqual({

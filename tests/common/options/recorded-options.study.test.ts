@@ -20,7 +20,7 @@ import { goldenJson } from '../../support/golden.ts';
 import { writeRandomModel } from '../../support/random-model.ts';
 import { tinyQwen2 } from '../../support/tiny-chats.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
-import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 
@@ -70,7 +70,7 @@ async function recordsOf(flags: GivenFlags) {
   return {
     plan,
     report,
-    terminal: describeTerms(terms),
+    terminal: describeFullTerms(terms),
     screen: termRows(terms).map(({ says }) => renderMessage(says, 'de')),
   };
 }

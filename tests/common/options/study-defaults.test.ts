@@ -15,7 +15,7 @@ import { decodeTerms, type StudyTerms } from '../../../src-enclave/common/schema
 import { changedFields } from '../../../src-enclave/common/schemas/study/term-differences.ts';
 import { isSecure } from '../../../src-enclave/common/wire/aggregation-rule.ts';
 import { createModelStore } from '../../../src-enclave/ml/model/store/model-store.ts';
-import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import { parseSimulateOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { planStudy } from '../../../src-enclave/programs/cli/study/study-choices.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
@@ -90,7 +90,7 @@ describe('a study', () => {
   ])('declines only one default with %s, says so, and keeps that when it is repeated', async (line, left, declined) => {
     const terms = await study(line);
     expect(protectionsOf(terms)).toBe(left);
-    expect(describeTerms(terms)).toContain(`Declined  this study does without these defaults: ${declined}`);
+    expect(describeFullTerms(terms)).toContain(`Declined  this study does without these defaults: ${declined}`);
     const repeated = await termsOfForm(edited(formOfOptions(optionsOfTerms(terms)), { purpose: 'Test' }));
     expect(changedFields(terms, repeated)).toEqual([]);
   });

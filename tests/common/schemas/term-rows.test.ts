@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import { renderMessage, sentence } from '../../../src-enclave/common/i18n/sentence.ts';
@@ -77,7 +77,7 @@ it.each([
     /DoRA rank 8[^]*rsLoRA.*Biases.*SPF\) 50%/,
   ],
 ])('says what a study does, in both languages: %#', (terms, expected) => {
-  expect(describeTerms(terms).join('\n')).toMatch(expected);
+  expect(describeFullTerms(terms).join('\n')).toMatch(expected);
   for (const language of ['en', 'de'] as const)
     expect(
       renderMessage(
@@ -89,7 +89,7 @@ it.each([
 });
 
 it('says once what is sent only if the linear stage is abandoned', () => {
-  const lines = describeTerms(termsWith({ steps: { ...steps, head, linear }, aggregation: masks })).join('\n');
+  const lines = describeFullTerms(termsWith({ steps: { ...steps, head, linear }, aggregation: masks })).join('\n');
   expect(lines.match(/sent only if the linear stage is abandoned/g)).toHaveLength(1);
   expect(lines).toMatch(/is abandoned: before the first step: .*; each step: .*; in the first 60 steps: /);
 });

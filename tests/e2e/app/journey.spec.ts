@@ -129,7 +129,7 @@ async function makeStudy(app: RunningApp): Promise<void> {
   await see(page, 'Secure aggregation needs three hospitals. With two');
   await type(page, 'Training hospitals', 'Northfield\nSt. Anna\nRiverside');
   await press(page, 'Review terms');
-  await see(page, 'Model updates are sent with secure aggregation');
+  await see(page, 'The server sees only totals of 3 or more hospitals');
   await press(page, 'Create study');
   await see(page, 'The server runs on this computer');
 }

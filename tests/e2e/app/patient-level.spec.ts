@@ -65,7 +65,8 @@ test(
         await page.getByText('Simulated, on this computer').click();
         await page.getByLabel('Server address').fill(`ws://127.0.0.1:${await freePort()}`);
         await press('Review terms');
-        await expect(page.getByText('The labels apply to patients.')).toBeVisible();
+        await page.getByText('All terms', { exact: true }).click();
+        await expect(page.getByText('labels apply to patients. All notes')).toBeVisible();
         await press('Create study');
         await press('Join as this hospital');
         await page.getByRole('radiogroup', { name: 'Data for this study' }).locator('label').first().click();

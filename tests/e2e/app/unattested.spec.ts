@@ -106,7 +106,7 @@ async function createStudy({ page }: RunningApp, server: string): Promise<void> 
   await expect(page.getByText('An unattested server needs at least three training hospitals.').first()).toBeVisible();
   await page.getByLabel('Training hospitals', { exact: true }).fill('ash\nbirch\ncedar');
   await press(page, 'Review terms');
-  await expect(page.getByText('The operator can stop the study').first()).toBeVisible();
+  await expect(page.getByText('The operator can falsify results').first()).toBeVisible();
   // Only a computer without a keystore asks for a passphrase for the office's key.
   for (const field of await page.locator('input[type=password]').all()) await field.fill('a long office passphrase');
   await press(page, 'Create study');
@@ -118,8 +118,8 @@ async function sign(app: RunningApp, invitation: string): Promise<void> {
   const { page } = app;
   await visit(page, '#/studies');
   await app.pick(invitation, async () => await press(page, 'Open invitation…'));
-  await expect(page.getByText('The server is not attested.').first()).toBeVisible();
-  await expect(page.getByText('The operator sees the totals of all hospitals').first()).toBeVisible();
+  await expect(page.getByText(/Missing: .*attestation/).first()).toBeVisible();
+  await expect(page.getByText('Its operator sees the same').first()).toBeVisible();
   await expect(page.getByLabel('Your name (as signature)')).toHaveValue('A. Steward');
   await expect(page.locator('body')).not.toContainText(falseClaims);
   await expect(page.getByText('Your own file')).toHaveCount(0);

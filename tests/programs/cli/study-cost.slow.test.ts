@@ -103,7 +103,8 @@ it('is printed by `study`, and by `join` before it approves or stores anything',
   expect((await run('study', 'study', `${design} --simulated --server ws://127.0.0.1:48450`)).text).toMatch(lines);
   const unapproved = await run('join', invitation, '--threads 1');
   expect(unapproved.code).not.toBe(0);
-  expect(unapproved.text).toMatch(lines);
+  expect(unapproved.text).toMatch(/^Cost +For 70 rows, roughly .* traffic and .* memory/m);
+  expect((await run('join', invitation, '--threads 1 --full-terms')).text).toMatch(lines);
   const asked = await run('join', invitation, '--estimate --expected-rows 9 --json');
   expect(asked.code).toBe(0);
   expect(JSON.parse(asked.text)).toMatchObject({ cost: { rows: { count: 9, source: 'own' } } });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { readInvitation, readTerms, termsHash } from '../../../src-enclave/security/channel/invitation.ts';
-import { describeTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
+import { describeFullTerms } from '../../../src-enclave/programs/cli/study/describe-terms.ts';
 import { termsSchema } from '../../../src-enclave/common/schemas/study/study.ts';
 import { drawsFromAll } from '../../../src-enclave/common/schemas/study/unattested.ts';
 import { cliHere } from '../../support/cli-here.ts';
@@ -86,7 +86,7 @@ async function create(flags: string) {
   const lines = z.array(z.string()).default([]);
   const made = z.object({ terms: termsSchema, warnings: lines, advice: lines }).parse(last);
   const invited = readInvitation(readFileSync(join(folder, 'wards/send/ash.cloister-study')));
-  return { ...made, ...invited, text: describeTerms(invited.invitation.terms).join('\n') };
+  return { ...made, ...invited, text: describeFullTerms(invited.invitation.terms).join('\n') };
 }
 
 it.each([ownServer, flower])(
@@ -139,5 +139,5 @@ it('reads the Flower terms of earlier versions, keeps their batches and names th
   const stored = { ...terms, isSimulated: false, flower: { app: 'a'.repeat(64) } };
   const read = readTerms(Buffer.from(JSON.stringify(stored)));
   expect([termsHash(read), drawsFromAll(read)]).toEqual([termsHash(stored), false]);
-  expect(describeTerms(read).join('\n')).toMatch(/can be added[^]*can leave out a hospital[^]*look up a rare word/);
+  expect(describeFullTerms(read).join('\n')).toMatch(/can be added[^]*can leave out a hospital[^]*look up a rare word/);
 });

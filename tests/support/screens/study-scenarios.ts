@@ -258,6 +258,20 @@ export const studyScenarios: readonly Scenario[] = [
   ...joiningScenarios,
   ...unattestedScenarios,
   { name: 'study-compared', place: `#/studies/${id}`, state: () => withStudies(comparedStudy()) },
+  {
+    name: 'study-invited-again',
+    place: `#/studies/${id}`,
+    state: () => {
+      const study = wordCountingStudy();
+      const earlier = changedTerms(study.terms, {
+        title: 'Pilot',
+        channel: 'pad',
+        hospitals: [...terms.hospitals.slice(0, -1), 'maple'],
+        recipe: { seed: 7 },
+      });
+      return withStudies({ ...study, previous: { terms: earlier } });
+    },
+  },
   { name: 'study-invited-noise', place: `#/studies/${id}`, state: () => withStudies(noisyStudy()) },
   { name: 'study-invited-words', place: `#/studies/${id}`, state: () => withStudies(wordCountingStudy()) },
   { name: 'study-sending', place: `#/studies/${id}`, state: () => withStudies(sendingStudy()) },

@@ -41,6 +41,7 @@ export const terms = {
   attested: 'jedes muss per Attestierung nachweisen, dass es das nachprüfbare System-Image ausführt',
   mayAdd: 'die Studienleitung kann weitere Krankenhäuser einladen',
   model: '{{name}}, Lizenz {{licence}}, SHA-256 {{sha256}}',
+  from: 'das Training beginnt mit dem früheren Adapter {{from}}',
   labels: '{{labels}}. Ihre Zeilen müssen diese Labels verwenden, aber nicht alle enthalten',
   meaning: '„{{label}}“: {{meaning}}',
   question: 'dem Modell wird zu jedem Text diese Frage gestellt: „{{question}}“',

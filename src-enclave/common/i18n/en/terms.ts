@@ -42,6 +42,7 @@ export const terms = {
   attested: 'each must pass attestation, which shows that it runs the measured system image',
   mayAdd: 'the study office can invite more hospitals',
   model: '{{name}}, licence {{licence}}, SHA-256 {{sha256}}',
+  from: 'training starts from the earlier adapter {{from}}',
   labels: '{{labels}}. Your rows must use these labels, but need not have all of them',
   meaning: '“{{label}}”: {{meaning}}',
   question: 'the model is asked this question about each text: “{{question}}”',

@@ -83,6 +83,14 @@ export const studyAcceleratorSchema = z.strictObject({
 });
 export type StudyAccelerator = z.infer<typeof studyAcceleratorSchema>;
 
+/** The consortium's last study, as this hospital was invited to it. */
+const previousStudySchema = z.object({
+  terms: termsSchema,
+  validates: z.literal(true).optional(),
+  software: studySoftwareSchema.optional(),
+});
+export type PreviousStudy = z.infer<typeof previousStudySchema>;
+
 export const studyRecordSchema = z.object({
   id: studyIdSchema,
   terms: termsSchema,
@@ -98,6 +106,8 @@ export const studyRecordSchema = z.object({
   policy: policySummarySchema.nullable(),
   /** Absent if the server is not attested, and if the policy cannot be read. */
   software: studySoftwareSchema.optional(),
+  /** Absent if this hospital has approved no earlier study of the same office key on this computer. */
+  previous: previousStudySchema.optional(),
   /** True if the hospital's IT department forbids this study, because its server is not attested. */
   isForbidden: z.literal(true).optional(),
   agreement: z

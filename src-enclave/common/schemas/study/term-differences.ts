@@ -11,6 +11,7 @@ const ownFields = new Set([
   'title',
   'unattested.serverKey',
   'release',
+  'consortium',
   'signedAs',
   'isRetired',
   // These are computed from the others with a rounding that depends on the computer.
@@ -40,6 +41,16 @@ export function changedFields(earlier: unknown, now: unknown, path: readonly str
   return isList && changed.length > 0 ? [name] : changed;
 }
 
+/** Returns the rows of the full terms that only one of two studies has. */
+export function differingRows(earlier: readonly TermRow[], now: readonly TermRow[]) {
+  const keyOf = ({ topic, says }: TermRow): string => `${topic} ${renderMessage(says)}`;
+  const [before, after] = [new Set(earlier.map(keyOf)), new Set(now.map(keyOf))];
+  return {
+    added: now.filter((row) => !before.has(keyOf(row))),
+    removed: earlier.filter((row) => !after.has(keyOf(row))),
+  };
+}
+
 /** `earlier` and `now` hold the topic's statements that only one of the two studies has. */
 export type ChangedTopic = Pick<TermRow, 'topic'> & Readonly<Record<'earlier' | 'now', readonly string[]>>;
 
@@ -49,16 +60,14 @@ export function changedTopics(
   now: StudyTerms,
   language: keyof typeof catalogues,
 ): readonly ChangedTopic[] {
-  const rowsOf = (terms: StudyTerms) =>
-    termRows(terms).map(({ topic, says }) => ({ topic, text: renderMessage(says, language) }));
   // Every unattested server has a key of its own.
-  const before = rowsOf({ ...earlier, unattested: earlier.unattested && (now.unattested ?? earlier.unattested) });
-  const after = rowsOf(now);
-  const removed = before.filter(({ text }) => !after.some((row) => row.text === text));
-  const added = after.filter(({ text }) => !before.some((row) => row.text === text));
+  const before = termRows({ ...earlier, unattested: earlier.unattested && (now.unattested ?? earlier.unattested) });
+  const { added, removed } = differingRows(before, termRows(now));
+  const textsOf = (rows: readonly TermRow[], topic: TermRow['topic']): string[] =>
+    rows.filter((row) => row.topic === topic).map(({ says }) => renderMessage(says, language));
   return [...new Set([...added, ...removed].map(({ topic }) => topic))].map((topic) => ({
     topic,
-    earlier: removed.filter((row) => row.topic === topic).map(({ text }) => text),
-    now: added.filter((row) => row.topic === topic).map(({ text }) => text),
+    earlier: textsOf(removed, topic),
+    now: textsOf(added, topic),
   }));
 }

@@ -22,14 +22,7 @@ import { declinedSentence } from './declined-defaults.ts';
 import { describeDisclosures } from './disclosures.ts';
 import { deadlineSentence, leavingSentence } from './dropout-sentences.ts';
 import { describeLimits, describeRowsInSum } from './schedule-sentences.ts';
-import {
-  decodeTerms,
-  maxHeadRows,
-  type DecodedTerms,
-  type InvitationBody,
-  type StudyTerms,
-  type TermsIn,
-} from './study.ts';
+import { decodeTerms, maxHeadRows, type DecodedTerms, type StudyTerms, type TermsIn } from './study.ts';
 import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
@@ -49,7 +42,7 @@ export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; read
 /** Candidate rows. A row whose content is false or undefined is left out. */
 type Rows = readonly (readonly [TermRow['topic'], Wording])[];
 
-type Reader = Partial<Pick<InvitationBody, 'hospital' | 'validates'>>;
+type Reader = { readonly hospital?: string | undefined; readonly validates?: true | undefined };
 
 const namesOf = (terms: StudyTerms, ids: readonly string[]): string[] =>
   ids.map((id) => nameInList(hospitalNameIn(terms, id)));
@@ -97,6 +90,7 @@ export function termRows(
     ],
     ...unattestedRows(terms, privacy !== undefined && !reader.validates),
     ['model', sentence('terms.model', model)],
+    ['model', recipe.from !== undefined && !terms.counts?.given && sentence('terms.from', { from: recipe.from })],
     ['owner', modelOwnerSentence(terms)],
     [
       'labels',
@@ -159,7 +153,7 @@ export function termRows(
 }
 
 /** Says who may take the model, and how far that is enforced. */
-export function modelOwnerSentence(terms: StudyTerms): Sentence {
+function modelOwnerSentence(terms: StudyTerms): Sentence {
   const { modelFor, queriesPerDay: limit } = decodeTerms(terms);
   return sentences(
     sentence(`terms.owner.${modelFor}`),

@@ -11,6 +11,16 @@ import type { Invocation } from '../invocation.ts';
 import { parseTrainOptions } from '../train/parse-options.ts';
 import { wholeNumber } from '../read-flags.ts';
 
+/** The short table shows `cost` and is followed by the `warnings`. The full terms are followed by the `details`, which include them. */
+type ShownCost = {
+  readonly cost?: StudyCost;
+  readonly warnings: readonly string[];
+  readonly details: readonly string[];
+};
+
+const describeWarnings = (cost: StudyCost): readonly string[] =>
+  costWarnings(cost).map((said) => `warning: ${renderMessage(said)}`);
+
 function describeCost(cost: StudyCost): readonly string[] {
   const smaller = cost.choices
     .filter(({ memoryBytes }) => memoryBytes < 0.9 * cost.memoryBytes)
@@ -23,7 +33,7 @@ function describeCost(cost: StudyCost): readonly string[] {
     `${renderMessage(sentence('cost.title'))}${isAssumed ? ' (state the size with --expected-rows and --expected-tokens)' : ''}:`,
     ...costRows(cost).map(({ topic, says }) => `${renderMessage(topic).padEnd(10)}${renderMessage(says)}`),
     ...smaller,
-    ...costWarnings(cost).map((said) => `warning: ${renderMessage(said)}`),
+    ...describeWarnings(cost),
   ];
 }
 
@@ -51,15 +61,21 @@ export async function printHospitalCost(invitation: InvitationBody, asked: Invoc
 }
 
 /** A failed estimate becomes a warning, because the terms must be shown anyway. */
-export async function describeEstimate(estimate: Promise<StudyCost>): Promise<readonly string[]> {
+async function settle(estimate: Promise<StudyCost>): Promise<ShownCost> {
   try {
-    return describeCost(await estimate);
+    const cost = await estimate;
+    return { cost, warnings: describeWarnings(cost), details: describeCost(cost) };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    return [`warning: Time, traffic and memory cannot be estimated. ${error.message}`];
+    const warnings = [`warning: Time, traffic and memory cannot be estimated. ${error.message}`];
+    return { warnings, details: warnings };
   }
 }
 
-export async function costBeforeApproval(invitation: InvitationBody, asked: Invocation): Promise<readonly string[]> {
-  return asked.isJson ? [] : ['', ...(await describeEstimate(hospitalCost(invitation, asked))), ''];
+export async function describeEstimate(estimate: Promise<StudyCost>): Promise<readonly string[]> {
+  return (await settle(estimate)).details;
+}
+
+export async function costBeforeApproval(invitation: InvitationBody, asked: Invocation): Promise<ShownCost> {
+  return await settle(hospitalCost(invitation, asked));
 }

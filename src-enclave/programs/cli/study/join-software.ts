@@ -23,12 +23,6 @@ export function describeProof({ kind, class: backing }: ServerProof, isAgain: bo
     : `The server meets the policy, but no enclave is attested: ${kind} (${backing}).`;
 }
 
-/** Returns the line about the server's software that is shown with the terms. */
-export async function describeSoftware(folder: string, checked: CheckedInvitation): Promise<readonly string[]> {
-  const software = await softwareOfStudy(folder, checked);
-  return software === null ? [] : [`Software  ${saySoftware(software, 'en')}`];
-}
-
 /**
  * Records the approval of the server's software, asking the user if the software has changed. Call it after the terms are approved.
  * @throws Failure software-not-approved.

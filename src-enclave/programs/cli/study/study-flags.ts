@@ -1,6 +1,7 @@
 // Defines the flags of the commands for studies between hospitals.
 
 import {
+  fullTermsFlag,
   joinedFlags,
   officeKeyFlag,
   output,
@@ -81,6 +82,7 @@ export const joinFlags: readonly FlagGroup[] = [
   [
     'Approval:',
     ['--approve <hash>', 'approve the terms that have this hash', 'ask interactively'],
+    fullTermsFlag,
     ['--resume', 'continue with the approval, data and settings that the app or an earlier join has stored'],
     ['--approve-software <hash>', 'approve a change of the server’s software', 'ask interactively'],
     [

@@ -26,6 +26,7 @@ import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { strictest } from '../../../workflows/runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../../workflows/runs/compute/shielded-engine.ts';
 import { approveSoftware, softwareOfStudy } from '../../../workflows/runs/study-software.ts';
+import { previousStudy } from '../../../workflows/runs/previous-study.ts';
 import { eventsOfFolder } from '../../../security/storage/study-events.ts';
 import { effectivePrivacy } from '../../hospital/hospital-site.ts';
 import { adapterFolderIn } from '../../hospital/open-study-resources.ts';
@@ -80,9 +81,11 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     const folder = StudyFolder.of(dataRoot, id);
     const checked = await folder.invitation();
     const software = await softwareOfStudy(folder.path, checked);
+    const previous = await previousStudy(dataRoot, checked);
     return {
       ...toRecord(id, checked, await folder.agreement(), await folder.leftAtMs()),
       ...(software && { software }),
+      ...(previous && { previous }),
     };
   };
   const agreed = async (id: string): Promise<{ folder: StudyFolder; agreement: Agreement }> => {

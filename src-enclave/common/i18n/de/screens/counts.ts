@@ -22,12 +22,4 @@ export const counts: Translation<typeof english> = {
   agreed: 'Sie haben zugestimmt. Zeilen zum Testen: {{rows}}.',
   seers: 'Server, Studienleitung und Krankenhäuser',
   sees: 'die Summen der in den Studienbedingungen genannten Zahlen. Differential Privacy schützt diese Summen nicht.',
-  plain: {
-    validates: 'Ihr Krankenhaus testet das Modell nur, mit allen seinen Zeilen. Keine Zeile verlässt diesen Computer.',
-    feasibility:
-      'Vor dem Training werden Ihre Zeilen- und Fallzahlen mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
-    results:
-      'Die Anzahl Ihrer richtigen und falschen Testvorhersagen wird mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
-    both: 'Ihre Zeilen- und Fallzahlen und Ihre Testergebnisse werden mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
-  },
 };

@@ -9,7 +9,6 @@ export const forms: Translation<typeof english> = {
     'Enthält eine Spalte die Werte eines Felds, wählen Sie „{{use}}“. Eine leere Zelle bedeutet „nicht angegeben“.',
   linearExtractor: 'Linearer Extraktor',
   extractor: 'Das eingebaute Modell trainiert einen linearen Extraktor, der keine Trainingseinstellungen hat.',
-  datesRead: 'Das Formular hat ein Datumsfeld. Datumsangaben in Ihren Texten werden daher vor der Schwärzung gelesen.',
   schema: 'Formulardefinition',
   schemaHelp: 'Wählen Sie ein JSON Schema oder ein REDCap Data Dictionary.',
   schemaOptional: 'Ohne Definition werden die Feldtypen aus den Spalten abgeleitet.',

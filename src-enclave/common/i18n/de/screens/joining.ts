@@ -17,7 +17,6 @@ export const joining: Translation<typeof english> = {
   signAndJoin: 'Unterschreiben und teilnehmen',
   permits:
     'Ich bin befugt, die Nutzung dieses Datensatzes zu den Bedingungen von „{{title}}“ zu erlauben, und kann dies jederzeit widerrufen.',
-  online: 'Alle Krankenhäuser müssen gleichzeitig online sein.',
   isPublic: 'Dieser Datensatz enthält nur öffentliche oder erfundene Daten.',
   isPublicHelp: 'Bitten Sie die Studienleitung für Patientendaten um eine echte Studie.',
   blockedPublic: 'Bestätigen Sie, dass die Daten öffentlich oder erfunden sind.',

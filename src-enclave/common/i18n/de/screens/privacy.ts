@@ -49,11 +49,6 @@ export const privacy: Translation<typeof english> = {
     bounded:
       'nur, was Differential Privacy zulässt (ε {{epsilon}}). Wer alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person.',
   },
-  plainSplit:
-    'Der Server wendet Differential Privacy an: Rauschen begrenzt, was das Modell über eine Person verrät. Vor dem Server selbst schützt das nicht. Wer das Modell hat und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
-  plainOffice: 'Diese Garantie gilt nicht, wenn sich die Studienleitung als die anderen Krankenhäuser ausgibt.',
-  plain:
-    'Das Training verwendet Differential Privacy: Rauschen begrenzt, was Modell-Updates über eine Person verraten, auch dem Server. Wer sie sieht und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   run: {
     figure: 'ε {{epsilon}}',
     detail: 'ein Angreifer errät höchstens in {{right}} von 100 Fällen, ob jemand in den Daten war (Zufall: 50)',

@@ -56,43 +56,9 @@ export const studies: Translation<typeof english> = {
     ask: 'Modell fragen',
   },
   plain: {
-    wordCounts:
-      'Worthäufigkeiten werden mit sicherer Aggregation summiert. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen, ohne die gefundenen Identifikatoren.',
-    leavesMasked:
-      'Modell-Updates werden mit sicherer Aggregation gesendet: Der Server sieht nur die Summe aller Krankenhäuser.',
-    noNoise:
-      'Diese Studie verwendet keine Differential Privacy (Rauschen, das begrenzt, was ein Modell über eine Person verrät). Das Modell kann Informationen über einzelne Patienten preisgeben.',
-    moreMeanings: 'Die übrigen Labels sind unter „Alle Bedingungen“ erklärt.',
     asks: '{{office}} bittet Sie, ein Modell mitzutrainieren',
     invitedAs: 'Diese Einladung gilt für {{hospital}}.',
-    trainedAt: 'Das Modell wird hier trainiert: {{names}}.',
     asksValidator: '{{office}} bittet Sie, ein Modell zu testen',
-    patientLevel:
-      'Die Labels gelten für Patienten. Alle Texte eines Patienten werden gemeinsam gelesen, daher brauchen Sie einen Datensatz mit Patientenkennungen.',
-    learnsSplit: 'Der Server trainiert das Modell mit den Daten, die jedes Krankenhaus sendet.',
-    learns_one:
-      'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Es werden keine Zeilen gesendet.',
-    learns_other:
-      'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhäusern. Es werden keine Zeilen gesendet.',
-    leavesRounds_one:
-      'Nach der einzigen Runde wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet. Der Server kann es lesen.',
-    leavesRounds_other:
-      'Nach jeder der {{rounds}} Runden wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet. Der Server kann es lesen.',
-    leavesSteps:
-      'Bei jedem Trainingsschritt wird ein verschlüsseltes Modell-Update (etwa {{size}}) gesendet, berechnet aus mindestens {{rows}} Ihrer Zeilen. Der Server kann es lesen.',
-    splitWords:
-      'Der Server erhält außerdem die Wörter jedes Textes, ohne die gefundenen Identifikatoren. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen.',
-    leavesSplit:
-      'Die Hidden States Ihrer Texte (ihre interne Darstellung im Modell) werden einmal verschlüsselt gesendet. Aus ihnen lässt sich Text rekonstruieren; entschlüsseln kann sie nur der Server.',
-    words:
-      'Die Wort-Embeddings des Modells werden trainiert. Wer das Ergebnis hat, kann daher erkennen, welche Wörter in den Texten standen.',
-    twoHospitals: 'Bei zwei Krankenhäusern kann jedes aus dem Ergebnis den Beitrag des anderen errechnen.',
-    proves:
-      'Bevor etwas gesendet wird, muss der Server die Attestierung bestehen: Er muss signiert nachweisen, dass er die genehmigte Software ausführt.',
-    leave:
-      'Sie können jederzeit pausieren oder austreten. Was das Modell bis dahin gelernt hat, wird dadurch nicht rückgängig gemacht.',
-    leaveValidator:
-      'Sie können jederzeit pausieren oder austreten. Bereits gesendete Testergebnisse werden dadurch nicht zurückgezogen.',
   },
   change: {
     open: 'Daten ändern …',
@@ -168,8 +134,6 @@ export const studies: Translation<typeof english> = {
     mayAgree: 'Ich bin befugt, diese Erlaubnis zu erteilen. Ich kann sie jederzeit unter „Widerrufen“ zurücknehmen.',
     button: 'Zustimmen und teilnehmen',
     hash: 'Sie stimmen den Bedingungen mit dieser Prüfsumme zu:',
-    answers: 'Die Studie sagt {{answers}} voraus.',
-    answer: '„{{label}}“',
     labelsText: 'Einige Labels in Ihren Daten heißen in der Studie anders. Ordnen Sie jedem ein Label der Studie zu.',
     labelsMatched: 'Automatisch anhand der Schreibweise zugeordnet: {{labels}}.',
     pickLabel: 'Label der Studie wählen',

@@ -15,12 +15,4 @@ export const counts = {
   agreed: 'You have agreed. Rows for testing: {{rows}}.',
   seers: 'Server, office and hospitals',
   sees: 'the totals of the counts listed in the study terms. Differential privacy does not protect these totals.',
-  plain: {
-    validates: 'Your hospital only tests the model, on all its rows. No rows leave this computer.',
-    feasibility:
-      'Before training, your row and case counts are sent with secure aggregation: the server sees only the total of all hospitals.',
-    results:
-      'Your counts of correct and incorrect test predictions are sent with secure aggregation: the server sees only the total of all hospitals.',
-    both: 'Your row and case counts and your test results are sent with secure aggregation: the server sees only the total of all hospitals.',
-  },
 } as const;

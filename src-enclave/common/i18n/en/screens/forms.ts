@@ -5,7 +5,6 @@ export const forms = {
   columnsHelp: 'If a column holds a field’s values, choose “{{use}}”. An empty cell means “not stated”.',
   linearExtractor: 'Linear extractor',
   extractor: 'The built-in model fits a linear extractor, which has no training settings.',
-  datesRead: 'The form has a date field, so the dates in your texts are read before redaction.',
   schema: 'Form definition',
   schemaHelp: 'Choose a JSON Schema or a REDCap data dictionary.',
   schemaOptional: 'Without one, the types of the fields are inferred from their columns.',

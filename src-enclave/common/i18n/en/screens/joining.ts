@@ -12,7 +12,6 @@ export const joining = {
   },
   signAndJoin: 'Sign and join',
   permits: 'I am authorised to permit this dataset’s use under the terms of “{{title}}”, and can withdraw at any time.',
-  online: 'All hospitals must be online at the same time.',
   isPublic: 'This dataset contains only public or made-up data.',
   isPublicHelp: 'For patient data, ask the study office for a real study.',
   blockedPublic: 'Confirm that the data is public or made up.',

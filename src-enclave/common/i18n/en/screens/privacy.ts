@@ -43,11 +43,6 @@ export const privacy = {
     bounded:
       'only what differential privacy allows (ε {{epsilon}}). An attacker who knows all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person.',
   },
-  plainSplit:
-    'The server applies differential privacy: it adds random noise that limits what the model reveals about any one person. This does not protect against the server itself. An attacker who has the model and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person. A patient of two hospitals is less protected.',
-  plainOffice: 'This guarantee does not hold if the study office poses as the other hospitals.',
-  plain:
-    'Training uses differential privacy: random noise limits what model updates reveal about any one person, even to the server. An attacker who sees them and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person. A patient of two hospitals is less protected.',
   run: {
     figure: 'ε {{epsilon}}',
     detail: 'guessing whether someone was in the data succeeds at most {{right}} times in 100 (chance: 50)',

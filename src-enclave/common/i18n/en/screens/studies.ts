@@ -48,41 +48,9 @@ export const studies = {
     ask: 'Ask the model',
   },
   plain: {
-    wordCounts:
-      'Word counts are added up with secure aggregation. The resulting model lists the words that at least {{people}} people have in their texts, without the identifiers that were found.',
-    leavesMasked: 'Model updates are sent with secure aggregation: the server sees only the total of all hospitals.',
-    noNoise:
-      'This study does not use differential privacy (random noise that limits what a model reveals about a person). The model may reveal information about individual patients.',
-    moreMeanings: 'The other labels are explained under “All terms”.',
     asks: '{{office}} asks you to help train a model',
     invitedAs: 'This invitation is for {{hospital}}.',
-    trainedAt: 'The model is trained at {{names}}.',
     asksValidator: '{{office}} asks you to test a model',
-    patientLevel:
-      'The labels apply to patients. All notes of a patient are read together, so you need a dataset with patient IDs.',
-    learnsSplit: 'The server trains the model on the data that each hospital sends.',
-    learns_one:
-      'The model learns from your rows on this computer, together with {{others}} other hospital. No rows are sent.',
-    learns_other:
-      'The model learns from your rows on this computer, together with {{others}} other hospitals. No rows are sent.',
-    leavesRounds_one:
-      'One encrypted model update (about {{size}}) is sent after the only round. The server can read it.',
-    leavesRounds_other:
-      'An encrypted model update (about {{size}}) is sent after each of {{rounds}} rounds. The server can read it.',
-    leavesSteps:
-      'An encrypted model update (about {{size}}) is sent at each training step, computed from at least {{rows}} of your rows. The server can read it.',
-    splitWords:
-      'The server also receives the words of each text, without the identifiers that were found. The resulting model lists the words that at least {{people}} people have in their texts.',
-    leavesSplit:
-      'The hidden states of your texts (the model’s internal representation of them) are sent once, encrypted. Text can be recovered from them, and only the server can decrypt them.',
-    words:
-      'The model’s word embeddings are trained, so anyone who has the result can tell which words were in the texts.',
-    twoHospitals: 'With two hospitals, each can work out the other’s update from the result.',
-    proves:
-      'Before anything is sent, the server must pass attestation: it has to present signed evidence that it runs the approved software.',
-    leave: 'You can pause or leave at any time. Leaving does not undo what the model has already learned.',
-    leaveValidator:
-      'You can pause or leave at any time. Leaving does not withdraw test results that were already sent.',
   },
   change: {
     open: 'Change data…',
@@ -158,8 +126,6 @@ export const studies = {
     mayAgree: 'I am authorised to give this permission. I can withdraw it at any time on the Withdraw tab.',
     button: 'Agree and join',
     hash: 'You agree to the terms with hash',
-    answers: 'The study predicts {{answers}}.',
-    answer: '“{{label}}”',
     labelsText: 'Some labels in your data have different names in the study. Match each to a label of the study.',
     labelsMatched: 'Matched automatically by spelling: {{labels}}.',
     pickLabel: 'Choose the study’s label',
