@@ -82,6 +82,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     allowWithdrawn: _allowed,
     after: _after,
     byFile: _byFile,
+    fullTerms,
     ...own
   } = asked.given;
   const after = await earlierStudy(asked);
@@ -126,7 +127,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...(advice.length > 0 && { advice }),
     },
     [
-      ...describeTerms(terms),
+      ...describeTerms(terms, { isFull: fullTerms === true }),
       ...(mode === 'rounds' && linear ? ['', costOfRounds] : []),
       ...reason,
       ...(whyInRounds === undefined ? [] : ['', `The hospitals train in rounds: ${whyInRounds}`]),
