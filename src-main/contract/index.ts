@@ -167,7 +167,6 @@ export {
 } from '../../src-enclave/common/schemas/datasets/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/common/schemas/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/common/schemas/results/export-formats.ts';
-export { minTermPeople } from '../../src-enclave/common/wire/linear-sums.ts';
 export {
   decodeTerms,
   signedForm,
@@ -210,17 +209,11 @@ export type { Choices } from '../../src-enclave/common/options/combinations/sett
 export { confirmationCode } from '../../src-enclave/common/schemas/study/key-code.ts';
 export { issuedKeysCaution, membersSentences } from '../../src-enclave/common/schemas/study/members.ts';
 export * from '../../src-enclave/common/schemas/study/training-hours.ts';
-export {
-  belongsTo,
-  stepBytesOf,
-  padUseOf,
-  padWantedCode,
-  type PadUse,
-} from '../../src-enclave/common/schemas/study/pad-use.ts';
+export { belongsTo, padUseOf, padWantedCode, type PadUse } from '../../src-enclave/common/schemas/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/common/schemas/study/like-topics.ts';
-export { linearForm, readingOf, askedLayers, maxQuestionLength } from '../../src-enclave/common/options/reading.ts';
+export { readingOf, askedLayers, maxQuestionLength } from '../../src-enclave/common/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/common/schemas/study/hospital-events.ts';
-export { adapterSentence, optionClauses, trainsEmbeddings } from '../../src-enclave/common/options/recorded.ts';
+export { adapterSentence, optionClauses } from '../../src-enclave/common/options/recorded.ts';
 export { formRanges } from '../../src-enclave/common/options/table.ts';
 export { privacyOf } from '../../src-enclave/common/schemas/study/short-term-risks.ts';
 export { shortTerms } from '../../src-enclave/common/schemas/study/short-terms.ts';

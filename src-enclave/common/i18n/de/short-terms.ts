@@ -101,7 +101,7 @@ export const shortTerms = {
   leaving: {
     how: 'Jederzeit, in der App oder mit „cloister leave“.',
     stays: 'Bisherige Beiträge lassen sich nicht zurücknehmen.',
-    ends: 'Das kann das Training beenden.',
+    ends: 'Ein Austritt kann das Training beenden.',
   },
   changes: {
     mark: 'Geändert',

@@ -101,7 +101,7 @@ export const shortTerms = {
   leaving: {
     how: 'Any time, by app or “cloister leave”.',
     stays: 'Past contributions cannot be withdrawn.',
-    ends: 'That may end training.',
+    ends: 'Leaving may end training.',
   },
   changes: {
     mark: 'Changed',
