@@ -208,7 +208,14 @@ describe('compared with the last study', () => {
 
   it('marks nothing without one, or if only the values of each study differ', () => {
     expect(describeTerms(plain).join('\n')).not.toMatch(/Changed|last study/);
-    const repeated = { ...plain, id: 'next', title: 'Next', initialAdapter: key, release: '9', consortium: { key } };
+    const repeated = {
+      ...plain,
+      id: 'next',
+      title: 'Next',
+      initialAdapter: key,
+      release: '9',
+      consortium: { nonce: key },
+    };
     const text = describeTerms(repeated, { previous: { terms: plain }, isFull: true }).join('\n');
     expect(text).toContain('The terms are the same');
     expect(text).not.toContain('Changed');
