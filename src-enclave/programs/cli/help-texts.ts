@@ -280,6 +280,7 @@ export const officeExamples: Examples = [
   ['office end pilots/pairs'],
   ['office free pilots/pairs --hospital ash'],
   ['office policy pilots/pairs --policy newer.json'],
+  ['office offer pilots/sepsis'],
   ['office passphrase pilots/pairs'],
 ];
 
