@@ -21,6 +21,7 @@ const browser = [
     testMatch: [
       'report.spec.ts',
       'browser/accessibility.spec.ts',
+      'browser/further-study.spec.ts',
       'browser/office.spec.ts',
       'browser/results.spec.ts',
       'browser/sentences.spec.ts',

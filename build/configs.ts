@@ -88,7 +88,11 @@ export function enclaveConfig(plugin: Plugin): InlineConfig {
 
 /** The command line with the programs it starts, and others, for tests: from one file each, they start in a third of the time. */
 export function commandConfig(others: Readonly<Record<string, string>>, folder: string): InlineConfig {
-  const config = nodeConfig({ ...enclavePrograms, cloister: 'src-enclave/programs/cli/main.ts', ...others }, 'es', {
+  const commands = {
+    cloister: 'src-enclave/programs/cli/main.ts',
+    'join-import': 'src-enclave/programs/cli/study/join-import-process.ts',
+  };
+  const config = nodeConfig({ ...enclavePrograms, ...commands, ...others }, 'es', {
     name: 'none',
   });
   return { ...config, build: { ...config.build, outDir: folder } };

@@ -124,7 +124,11 @@ it('runs the commands of the federation guide from start to finish', async () =>
   );
   const approveReal = await study('study real', await refusingPort());
   const sent = join(folder, 'real/send');
-  expect(await here([...command('join ash'), ...approveReal], sent)).toMatchObject({ exitCode: 4 });
+  const fromFile = command('join ash').map((word) => word.replace(/^ash\./, `${sent}/ash.`));
+  expect(await here([...fromFile, ...approveReal, ...unlock])).toMatchObject({
+    exitCode: 4,
+    message: expect.stringContaining('--sign STEWARD'),
+  });
   const real = start([...registered, ...approveReal], sent);
   await real.says(/Signed a permission for these terms[^]*Offline/);
   await real.stop();

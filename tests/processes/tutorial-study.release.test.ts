@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { followStudyTutorial, hasPrograms } from '../support/study-tutorial.ts';
 
-it.skipIf(!hasPrograms('jq'))(
+it.skipIf(!hasPrograms('awk'))(
   'runs the tutorial from the sample letters to the report of a study with consent and one-time pads',
   async () => {
     expect(await followStudyTutorial('ordinary')).toContain('It is not attested.');

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { followStudyTutorial, hasPrograms } from '../support/study-tutorial.ts';
 
-it.skipIf(!hasPrograms('jq', 'qemu-system-x86_64', 'swtpm'))(
+it.skipIf(!hasPrograms('qemu-system-x86_64', 'swtpm'))(
   'runs the tutorial to the report of an attested study',
   async () => {
     expect(await followStudyTutorial('attested')).toContain('no enclave is attested: tpm2');

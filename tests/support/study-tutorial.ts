@@ -26,16 +26,10 @@ function commandsOf(heading: string): string {
 type Server = 'attested' | 'ordinary';
 
 function scriptFor(server: Server): string {
-  const start =
-    server === 'attested'
-      ? ['2.', '3.', '4.'].map(commandsOf)
-      : [
-          commandsOf('3.').replace('--policy policy.json', '--unattested --no-differential-privacy'),
-          commandsOf('The short way'),
-        ];
-  const joinAsAsh = 'register ash\ntake_part ash\nwait $! || true\n';
+  if (server === 'ordinary') return ['1.', 'The short way', '7.'].map(commandsOf).join('');
+  const joinAsAsh = 'take_part ash\nwait $! || true\n';
   const train = commandsOf('6.').replace('cloister office', 'take_part ash --members-code "$code"\ncloister office');
-  return [commandsOf('1.'), ...start, commandsOf('5.'), joinAsAsh, train, commandsOf('7.')].join('');
+  return [...['1.', '2.', '3.', '4.', '5.'].map(commandsOf), joinAsAsh, train, commandsOf('7.')].join('');
 }
 
 /** Follows the tutorial until a command fails, checks what the page promises, and returns the output of one hospital. */
@@ -55,7 +49,7 @@ export async function followStudyTutorial(server: Server): Promise<string> {
   expect(code, read('shell.log').slice(-4000)).toBe(0);
 
   const consent = {
-    'shell.log': 'Patients in this file: 168 consented, 8 refused',
+    'birch.log': 'Patients in this file: 168 consented, 8 refused',
     'ash.log': 'Consent: 180 of 189 patients',
   };
   for (const [log, text] of Object.entries(consent)) {
@@ -63,6 +57,15 @@ export async function followStudyTutorial(server: Server): Promise<string> {
     expect(read(log)).toContain(text);
   }
   expect(read('birch.log').match(/^warning: .*/gim)).toBeNull();
+  expect(read('birch.log').match(/is stored as the dataset|is unchanged since its import/g)).toEqual([
+    'is stored as the dataset',
+    'is unchanged since its import',
+  ]);
+  const commands = read('shell.log').match(/^\++ node \S+\/cloister\.js /gm) ?? [];
+  // A hospital's trace goes to its own log.
+  const joins = ['ash', 'birch', 'cedar'].flatMap((name) => read(`${name}.log`).match(/cloister\.js join /g) ?? []);
+  expect(commands.length + joins.length).toBe(10);
+  expect(page).not.toContain('jq');
   const results = ['pilot/results/report.html', 'pilot/results/final'];
   expect(results.filter((path) => !page.includes(path) || !existsSync(join(cwd, path)))).toEqual([]);
   return read('birch.log');

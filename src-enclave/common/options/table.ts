@@ -2,6 +2,7 @@
 // plans and reports (recorded.ts) are all derived from it. commands.ts lists which command takes which option.
 
 import { choice, parsed, real, text, toggle, whole } from './option.ts';
+import { researchKinds } from './research-kinds.ts';
 import { taskList } from '../schemas/tasks/index.ts';
 import { generalModel, notesModel } from './built-in-models.ts';
 import { modelOwners, maxQueriesPerDay, defaultQueriesPerDay } from './model-owner.ts';
@@ -376,12 +377,24 @@ export const protectionOptions = {
   ),
 };
 
+/** The statements against which a dataset's permitted uses are checked. */
+export const useOptions = {
+  research: choice('<kind>', researchKinds, `kind of research: ${researchKinds.join(', ')}`, {
+    otherwise: 'not stated, and recorded as health',
+  }),
+  disease: text('<name>', 'the disease, for research on a specific disease'),
+  commercial: choice('<yes|no>', ['yes', 'no'], 'whether the use is commercial or for profit', {
+    otherwise: 'not stated, which rules out data for non-commercial use only',
+  }),
+};
+
 export const studyOptions = {
   title: text('<text>', 'title of the study', { isNeeded: true }),
   office: text('<text>', 'name of the study office, which runs the study and signs its invitations', {
     isNeeded: true,
   }),
   purpose: text('<text>', 'purpose of the study, shown to hospitals in the terms', { isNeeded: true }),
+  ...useOptions,
   hospitals: text(
     '<a,b,…>',
     'names of the hospitals to invite, separated by commas, or by semicolons if a name has a comma',

@@ -61,6 +61,7 @@ export function cardOfImport(
       rows: reading.rows + reading.withoutText + reading.withoutLabel + reading.outsideWindow + withoutConsent,
       rowErrors: reading.rowErrors,
       ...(reading.readers === undefined ? {} : { readers: reading.readers }),
+      ...(task.fingerprint !== undefined && { fingerprint: task.fingerprint }),
     },
     columns: source.columns.map(({ name }) => ({ name, use: uses[name] ?? 'leave-out' })),
     ...(fields?.recordId !== undefined && { recordId: fields.recordId }),

@@ -50,6 +50,8 @@ export type CliContext = {
   readonly confine?: (places: CommandPlaces) => Promise<void>;
   /** Confines a command that needs network access, which calls this instead of `confine`. Such a command can never read rows. */
   readonly confineRelay?: (places: RelayPlaces) => Promise<void>;
+  /** The stored data's passphrase, if the user has already typed it during this command. */
+  readonly typedPassphrase?: string | undefined;
   readonly commands: CommandTable;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;

@@ -28,12 +28,12 @@ export const commonFlags = {
     'title office purpose hospitals task labels meanings model together epsilon simulated unattested server policy',
   ),
   import: flags(
-    'answers print-answers labels accept-consent consent-column opt-out-list keep-list resume list passphrase-file',
+    'dataset label project committee reference valid-until legal-basis sign accept-consent labels resume passphrase-file',
   ),
   'dataset add': flags(
     'dry-run accept-consent consent-column opt-out-list keep-list merge-patients passphrase-file json',
   ),
-  join: flags('approve resume estimate data text pair label person dataset sign hours threads'),
+  join: flags('approve resume estimate data text label dataset sign committee reference valid-until legal-basis'),
 };
 
 export const programNotes = `
@@ -226,8 +226,12 @@ export const joinExamples: Examples = [
   ],
   ['join pairs-ash.cloister-study --approve 4be1… --data pairs.csv --text first --pair second --label same --json'],
   [
-    'join pairs-ash.cloister-study --dataset pairs --sign "Ada Okafor"',
-    'join with a dataset imported for a study of the same title, as a real study requires',
+    'join ash.cloister-study --data letters.csv --committee NREC --reference 26/0417 --valid-until 2030-12-31 --legal-basis gdpr-research --sign "Ada Okafor"',
+    'in a real study, import the file, record its ethics approval, sign and join',
+  ],
+  [
+    'join ash.cloister-study --dataset letters --reference 26/0417 --sign "Ada Okafor"',
+    'join a further study with that dataset, if the same approval covers it',
   ],
   [
     'join pairs-ash.cloister-study --resume --hours 19:00-07:00,weekends',

@@ -133,6 +133,7 @@ export async function confirmPassphrase(prompter: Prompter, first: string, next:
 
 /** Reads the file that `--passphrase-file` or the environment names. Returns null if there is none. @throws Failure option-invalid. */
 export async function passphraseOf({ given, context }: Invocation): Promise<Passphrase | null> {
+  if (context.typedPassphrase !== undefined) return { passphrase: context.typedPassphrase };
   const path = optionalText(given, 'passphraseFile') ?? context.environment['CLOISTER_PASSPHRASE_FILE'] ?? null;
   return path === null || path === '' ? null : await readPassphrase(path);
 }

@@ -22,6 +22,18 @@ export function requiredText(given: GivenFlags, name: string): string {
   throw new Failure('option-invalid', `${flagOf(name)} is required.`);
 }
 
+/** Returns null if the flag is missing. @throws Failure option-invalid if it has another value. */
+export function optionalChoice<const Value extends string>(
+  given: GivenFlags,
+  name: string,
+  values: readonly Value[],
+): Value | null {
+  const text = optionalText(given, name);
+  const value = text === null ? null : values.find((one) => one === text);
+  if (value !== undefined) return value;
+  throw new Failure('option-invalid', `${flagOf(name)} must be one of: ${values.join(', ')}.`);
+}
+
 /** Returns the values of a flag that takes several, or an empty list if the flag is missing. */
 export const textList = (given: GivenFlags, name: string): readonly string[] => [given[name] ?? []].flat().map(String);
 

@@ -39,6 +39,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { FormSource } from '../forms/form-source.tsx';
+import { StatedUseFields } from '../governance/stated-use-fields.tsx';
 import { fittingModel } from '../new-simulation/model-fit.ts';
 import { ModelSelect } from '../new-simulation/model-select.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
@@ -72,6 +73,7 @@ export function AboutCard(props: FieldsProps): ReactElement {
           <TextField {...field('office')} />
         </div>
         <TextArea {...field('purpose', 4000)} rows={2} />
+        <StatedUseFields value={props.form.uses ?? {}} onChange={(uses) => props.onChange({ uses })} />
       </div>
     </Card>
   );

@@ -166,13 +166,16 @@ function useHasModel({ name, sha256 }: StudyView['terms']['model']): boolean {
   return models === null || /[\\/]/.test(name) || models.some((one) => one.name === name && one.sha256 === sha256);
 }
 
-/** The key needs no confirmation if it is this computer's own, or if the user confirmed it when joining as another hospital. */
+/** The key needs no confirmation if it is this computer's own, or if the user confirmed it for these terms or for an earlier real study. */
 export const useIsKeyKnown = (study: StudyView): boolean =>
   useApp(
     ({ offices, studies }) =>
       offices?.some((one) => one.study?.officeKey === study.officeKey) === true ||
       studies?.some(
-        (one) => one.officeKey === study.officeKey && one.termsHash === study.termsHash && one.agreement !== null,
+        (one) =>
+          one.officeKey === study.officeKey &&
+          one.agreement !== null &&
+          (one.termsHash === study.termsHash || !one.terms.isSimulated),
       ) === true,
   );
 

@@ -1,7 +1,7 @@
 // Offers to import a dataset from an invitation, and returns to the invitation with that dataset selected once the import is signed.
 
 import { type ReactElement, useState } from 'react';
-import { type StudyView, specOf, withFreeName } from '../../../src-main/contract/index.ts';
+import { type StudyView, likelyLabelColumn, specOf, withFreeName } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { go, usePlace } from '../../app/places.ts';
 import { appStore, useApp } from '../../app/use-app.ts';
@@ -11,7 +11,7 @@ import { VaultUnlock, useVaultFields } from '../data/vault-forms.tsx';
 import { formsOf, withUse } from '../dataset-import/import-forms.ts';
 import { SourceProgress, SourceRefused, SourceTrigger } from '../dataset-import/source-choosing.tsx';
 import { changeDraft, datasetSource, useDraft } from './joining-draft.ts';
-import { formsForStudy, likelyLabelColumn } from './study-import.ts';
+import { formsForStudy } from './study-import.ts';
 import { beginShortImport } from '../dataset-import/short-import.ts';
 
 /** Waits for an import to be signed. The subscription outlives the invitation's page, which is closed while the wizard is shown. */

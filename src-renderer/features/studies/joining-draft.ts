@@ -2,8 +2,7 @@
 // rows or add a model on another page. It lasts as long as the window.
 
 import { create } from 'zustand';
-import type { ColumnChoice, CostRequest, LabelMap, StudyView } from '../../../src-main/contract/index.ts';
-import type { Signing } from './signing.ts';
+import type { ColumnChoice, CostRequest, LabelMap, Signing, StudyView } from '../../../src-main/contract/index.ts';
 import type { Table } from './table-pick.tsx';
 import { useApp } from '../../app/use-app.ts';
 

@@ -5,11 +5,14 @@ import type { ReactElement } from 'react';
 import {
   hospitalNameIn,
   isActivelySampled,
+  knownSigning,
+  signed,
   studyOfTerms,
   type ColumnChoice,
   type DatasetEntry,
   type GovernanceRecord,
   type Permission,
+  type Signing,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { consentShareOf, sayConsent } from '../../../src-main/contract/patient-consent.ts';
@@ -32,7 +35,6 @@ import { ImportOffer } from './import-offer.tsx';
 import { changeDraft, datasetSource, forgetDraft, useDraft } from './joining-draft.ts';
 import { LabelPick } from './label-pick.tsx';
 import { SigningFields, type SigningProps } from './signing-fields.tsx';
-import { knownSigning, signed, type Signing } from './signing.ts';
 import { ColumnPick, TablePick, type Table } from './table-pick.tsx';
 import { useLabelMap, type LabelChoice } from './use-label-map.ts';
 

@@ -8,11 +8,17 @@ import { ImportSummary, SignButton } from '../dataset-import/sign-off-page.tsx';
 import { KeyCheck, useIsKeyKnown } from './agree-card.tsx';
 import type { PageProps } from '../dataset-import/page-props.ts';
 import { SigningFields } from './signing-fields.tsx';
-import { type StudyView, hospitalNameIn, needsSecondSignature } from '../../../src-main/contract/index.ts';
+import {
+  type StudyView,
+  hospitalNameIn,
+  knownSigning,
+  needsSecondSignature,
+  outlineOfCard,
+  signed,
+} from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { changeDraft, datasetSource, useDraft } from './joining-draft.ts';
-import { knownSigning, signed } from './signing.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -25,18 +31,10 @@ export function SignAndJoinPage({ study, ...props }: PageProps & { readonly stud
   const [isDeclared, setDeclared] = useState(false);
   const needsSecond = needsSecondSignature(view);
   const { dataset } = forms.task;
-  // The dataset does not exist yet. The form is validated against this outline, and its records are created once the dataset is stored.
-  const card = {
-    dataset,
-    version: 1,
-    permittedUse: [],
-    signatures: [],
-    identifiers: { verdict: { kind: needsSecond ? 'override' : 'clean' } },
-  };
   const joining = {
     terms,
     termsHash,
-    card,
+    card: outlineOfCard(dataset, needsSecond),
     records: useApp((state) => state.governanceRecords) ?? [],
     atMs: Date.now(),
   };

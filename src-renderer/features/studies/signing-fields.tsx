@@ -3,21 +3,22 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  approvalsToChoose,
+  knownSigning,
   lawfulBases,
   needsTwoSignatures,
-  researchKinds,
   studyOfTerms,
   type Joining,
+  type Signing,
   needsApproval,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
-import { Checkbox } from '../../components/checkbox.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { Select } from '../../components/select.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { momentOf, studiesOf } from '../governance/record-facts.ts';
-import { approvalsToChoose, knownSigning, type Signing } from './signing.ts';
+import { StatedUseFields } from '../governance/stated-use-fields.tsx';
 
 export type SigningProps = {
   readonly joining: Joining;
@@ -79,7 +80,9 @@ export function SigningFields(props: SigningProps): ReactElement {
           onChange={(validUntil) => onChange({ validUntil })}
         />
       )}
-      {study === null ? <KindOfStudy {...props} /> : null}
+      {study === null ? (
+        <StatedUseFields stated={joining.terms.uses} value={form.uses} onChange={(uses) => onChange({ uses })} />
+      ) : null}
       <div className="column-choices">
         {text('name', t('common.yourNameToSign'))}
         {needsTwoSignatures(joining, study) ? text('secondName', t('common.secondStewardToSign')) : null}
@@ -130,31 +133,5 @@ function ApprovalChoice({ joining, form, onChange }: SigningProps): ReactElement
         </div>
       ) : null}
     </>
-  );
-}
-
-/** Asks for the details that a study's governance record needs but the invitation does not contain. */
-function KindOfStudy({ form, onChange }: SigningProps): ReactElement {
-  const { t } = useTexts();
-  return (
-    <div className="column-choices at-foot">
-      <Select
-        label={t('governance.study.research')}
-        value={form.research}
-        onChange={(research) => onChange({ research })}
-        options={researchKinds.map((id) => ({ id, label: t(`governance.research.${id}`) }))}
-      />
-      {form.research === 'disease' ? (
-        <TextField
-          label={t('governance.study.disease')}
-          value={form.disease}
-          onChange={(disease) => onChange({ disease })}
-          maxLength={300}
-        />
-      ) : null}
-      <Checkbox isSelected={form.isCommercial} onChange={(isCommercial) => onChange({ isCommercial })}>
-        {t('governance.study.isCommercial')}
-      </Checkbox>
-    </div>
   );
 }

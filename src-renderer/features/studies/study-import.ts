@@ -1,41 +1,13 @@
 // Prefills the import wizard from a study's terms.
 
 import {
+  columnsOfForm,
   hasTarget,
   supports,
   type ImportForms,
   type StudyRecipe,
-  type SourceFacts,
 } from '../../../src-main/contract/index.ts';
 import { usesFor, withLabelling } from '../dataset-import/import-forms.ts';
-
-type Column = Pick<SourceFacts['columns'][number], 'name' | 'distinct' | 'identifier'>;
-
-const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/\p{L}{3,}/gu) ?? [];
-
-type Described = {
-  readonly title: string;
-  readonly purpose: string;
-  readonly recipe: Pick<StudyRecipe, 'labels'>;
-};
-
-/**
- * Returns the only column that has as few values as the study has labels, and whose name shares a word with the study's title. If the title
- * names no such column, the study's purpose and labels are searched instead.
- */
-export function likelyLabelColumn(
-  { title, purpose, recipe }: Described,
-  columns: readonly Column[],
-): string | undefined {
-  const fitting = columns.filter(
-    ({ distinct, identifier }) => identifier === null && distinct >= 2 && distinct <= recipe.labels.length,
-  );
-  const namedIn = (text: string): readonly Column[] =>
-    fitting.filter(({ name }) => wordsOf(name).some((word) => wordsOf(text).includes(word)));
-  const inTitle = namedIn(title);
-  const [found, other] = inTitle.length > 0 ? inTitle : namedIn([purpose, ...recipe.labels].join(' '));
-  return other === undefined ? found?.name : undefined;
-}
 
 /**
  * Sets the study's task. If the file has no label column, its rows are to be labelled with the study's labels. The permission is deferred,
@@ -48,7 +20,7 @@ export function formsForStudy(
   columns: readonly string[] = [],
 ): ImportForms {
   const suggested = Object.entries(forms.fields.columns).filter(([, use]) => usesFor(task).includes(use));
-  const fields = columns.filter((name) => labels.some((label) => label.toLowerCase() === name.toLowerCase()));
+  const fields = columnsOfForm(labels, columns);
   const uses =
     form === undefined
       ? suggested

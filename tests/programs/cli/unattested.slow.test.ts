@@ -58,9 +58,7 @@ it('creates a real, closed, synchronous study in which every sum needs all hospi
     );
 
   const joining = `join wards/send/ash.cloister-study --approve ${termsHash(terms)}`;
-  expect(await run(`${joining} --data notes.csv --text note --label ward`)).toMatchObject(
-    refusal(4, 'not-permitted', 'registered datasets'),
-  );
+  expect(await run(joining)).toMatchObject(refusal(4, 'not-permitted', 'registered datasets'));
   vi.stubEnv('CLOISTER_ATTESTATION', 'required');
   expect(await run(`${joining} --data notes.csv`)).toMatchObject(refusal(4, 'attestation-required'));
 });

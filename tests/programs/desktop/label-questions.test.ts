@@ -41,7 +41,10 @@ it('asks on the terminal until each value of columns coded 1/2 has a meaning', a
         onProgress: () => {},
         openDetector: unused,
         withConsent: (answers) => answers,
-        flagged: (answers) => answers,
+        suggested: ({ suggestions }) => suggestions,
+        given: {},
+        study: null,
+        nowMs: Date.now,
       },
       { select, confirm: async () => await Promise.resolve(true), input: unused, secret: unused },
     );

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Joining } from '../../../src-enclave/common/schemas/datasets/joining.ts';
 import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
-import { knownSigning, signed, type Signing } from '../../../src-renderer/features/studies/signing.ts';
+import { knownSigning, signed, type Signing } from '../../../src-enclave/common/schemas/datasets/signing.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { recordSchema } from '../../../src-enclave/common/schemas/datasets/records.ts';

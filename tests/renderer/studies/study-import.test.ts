@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { formsOf } from '../../../src-renderer/features/dataset-import/import-forms.ts';
-import { formsForStudy, likelyLabelColumn } from '../../../src-renderer/features/studies/study-import.ts';
+import { likelyLabelColumn } from '../../../src-enclave/common/schemas/datasets/study-columns.ts';
+import { formsForStudy } from '../../../src-renderer/features/studies/study-import.ts';
 import { importView } from '../../support/screens/data-samples.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 

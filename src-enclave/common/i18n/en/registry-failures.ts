@@ -148,7 +148,7 @@ export const registryFailures = {
   studyNeedsDataset:
     'This study accepts only registered datasets. Import the file with its approval and permission, then join with that dataset. No data was read or sent.',
   studyNeedsDataset_terminal:
-    'This study accepts only registered datasets. Import the file with its approval and permission (cloister import), then join with --dataset and --sign. No data was read or sent.',
+    'This study accepts only registered datasets. Pass a file to import with --data, or a dataset with --dataset. No data was read or sent.',
   onDay: ' on {{day}}',
   laterDate: 'a later date',
   datasetUnknown: 'there is no such dataset on this computer. Import it first.',

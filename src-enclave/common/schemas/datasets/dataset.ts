@@ -202,6 +202,8 @@ export const datasetCardSchema = z.strictObject({
     rowErrors: count,
     /** The `readersVersion` at the time of the import. Absent for version 1. */
     readers: z.int().positive().optional(),
+    /** Present if `cloister join` imported the file. It covers the files, flags and terms, so that the same command imports only once. */
+    fingerprint: hash.optional(),
   }),
   columns: z.array(z.strictObject({ name: z.string(), use: columnUseSchema })),
   /** The column whose values are kept as record IDs, apart from the rows (registry/row-values.ts). */

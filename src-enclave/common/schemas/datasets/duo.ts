@@ -41,6 +41,8 @@ const needsStewardCheck =
 const isSameWord = (first: string | null, second: string | null): boolean =>
   first !== null && second !== null && first.trim().toLowerCase() === second.trim().toLowerCase();
 
+const isOrMayBe = (stated: boolean | null): string => (stated === true ? 'is' : 'may be');
+
 const judges: Readonly<Record<DuoCode, Judge>> = {
   'DUO:0000004': () => fits('Use of the data is not restricted.'),
   'DUO:0000042': () => fits('The data may be used for any research.'),
@@ -67,19 +69,19 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
       ? conflicts('The data may not be used for general methods research, but the study develops methods.')
       : fits('The study does not develop general methods.'),
   'DUO:0000018': ({ isCommercial, isForProfit }) =>
-    isCommercial || isForProfit
+    isCommercial !== false || isForProfit !== false
       ? conflicts(
-          'The data is restricted to not-for-profit, non-commercial use, but the study is commercial or for profit.',
+          `The data is restricted to not-for-profit, non-commercial use, but the study ${isOrMayBe(isCommercial || isForProfit)} commercial or for profit.`,
         )
       : fits('The study is neither commercial nor for profit.'),
   'DUO:0000046': ({ isCommercial }) =>
-    isCommercial
-      ? conflicts('The data is restricted to non-commercial use, but the study is commercial.')
+    isCommercial !== false
+      ? conflicts(`The data is restricted to non-commercial use, but the study ${isOrMayBe(isCommercial)} commercial.`)
       : fits('The study is not commercial.'),
   'DUO:0000045': ({ isForProfit }) =>
-    isForProfit
+    isForProfit !== false
       ? conflicts(
-          'The data is restricted to not-for-profit organisations, but the sponsor is a for-profit organisation.',
+          `The data is restricted to not-for-profit organisations, but the sponsor ${isOrMayBe(isForProfit)} a for-profit organisation.`,
         )
       : fits('The sponsor is a not-for-profit organisation.'),
   'DUO:0000012': needsStewardCheck('The data is restricted to specific research'),

@@ -55,6 +55,8 @@ const taskAnswers = z.strictObject({
   licence: z.string().trim().max(300).default(''),
   /** Set if the user asked for a new version of `dataset`. Without it, the app never imports under an existing name. */
   isNewVersion: z.literal(true).optional(),
+  /** Becomes the card's `source.fingerprint`. */
+  fingerprint: z.hash('sha256').optional(),
 });
 
 const fieldsAnswers = z.strictObject({

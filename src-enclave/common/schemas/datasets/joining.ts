@@ -6,10 +6,19 @@ import type { DatasetCard } from './dataset.ts';
 import { dayOf } from './days.ts';
 import { recordId } from './record-ids.ts';
 import { isForTerms, type Approval, type Consent, type GovernanceRecord, type StudyEntry } from './records.ts';
+import { coversUses, type StatedUses } from './stated-uses.ts';
 
 export type Joining = {
-  readonly terms: { readonly title: string; readonly office: string; readonly purpose: string };
-  readonly termsHash: string;
+  readonly terms: {
+    readonly title: string;
+    readonly office: string;
+    readonly purpose: string;
+    readonly uses?: StatedUses | undefined;
+  };
+  /** Null for a permission that covers only work on this computer. */
+  readonly termsHash: string | null;
+  /** The project that the user has named. If absent, it is looked up by the terms. */
+  readonly project?: StudyEntry | undefined;
   readonly card: Pick<DatasetCard, 'dataset' | 'version' | 'permittedUse' | 'signatures'> & {
     readonly identifiers: { readonly verdict: { readonly kind: string } };
   };
@@ -30,6 +39,8 @@ export type JoiningAnswers = Pick<Consent, 'hospital' | 'lawfulBasis'> & {
   readonly validUntil?: string;
   /** The names of the signers. There are two if `needsTwoSignatures` is true. */
   readonly names: readonly string[];
+  /** If absent, the dataset's earlier permitted uses are kept. */
+  readonly permittedUse?: Consent['permittedUse'] | undefined;
 };
 
 const normalisedTitle = (title: string): string =>
@@ -42,19 +53,27 @@ const normalisedTitle = (title: string): string =>
 const consentsIn = (records: Joining['records']): readonly Consent[] =>
   records.filter((record) => record.kind === 'consent');
 
-/** Finds the current study record that an invitation refers to, by its terms hash or else by its title. Returns null if there is none. */
-export function studyOfTerms({ terms, termsHash, records, atMs }: Omit<Joining, 'card'>): StudyEntry | null {
+/**
+ * Finds the current study record that an invitation refers to, by its terms hash or else by its title. Returns null if there is none.
+ * The study office chooses the title, so the title alone never gives another use the ethics approval of an earlier study.
+ */
+export function studyOfTerms({ terms, termsHash, project, records, atMs }: Omit<Joining, 'card'>): StudyEntry | null {
+  if (project !== undefined) return project;
   const open = records.filter((record) => record.kind === 'study').filter(({ endsOn }) => endsOn >= dayOf(atMs));
+  const isNamesake = (study: StudyEntry): boolean =>
+    normalisedTitle(study.title) === normalisedTitle(terms.title) && coversUses(study.uses, terms.uses);
+  if (termsHash === null) return open.findLast(isNamesake) ?? null;
   const signed = new Set(consentsIn(records).flatMap((one) => (one.termsHash === termsHash ? [one.study] : [])));
   return (
     open.findLast((study) => study.termsHash === termsHash || signed.has(study.id)) ??
-    open.findLast(({ title }) => normalisedTitle(title) === normalisedTitle(terms.title)) ??
+    open.findLast((study) => isNamesake(study) && (study.termsHash === null || study.purpose === terms.purpose)) ??
     null
   );
 }
 
 /** Returns this dataset's consents for these terms. registry/permission.ts decides whether they are in force. */
 export function consentsForTerms({ card, termsHash, records }: Joining, study: StudyEntry): readonly Consent[] {
+  if (termsHash === null) return [];
   return consentsIn(records).filter(
     (one) => one.dataset === card.dataset && one.study === study.id && isForTerms(one, study, termsHash),
   );
@@ -68,6 +87,12 @@ export function earlierConsent({ card, records }: Joining, study: StudyEntry | n
 
 export const needsTwoSignatures = (joining: Joining, study: StudyEntry | null): boolean =>
   joining.card.identifiers.verdict.kind === 'override' || earlierConsent(joining, study)?.needsSecondSignature === true;
+
+/** Returns the uses that the dataset's last permission allows. A dataset without one may be used for health research. */
+export function permittedUseSoFar(joining: Joining, study: StudyEntry | null): Consent['permittedUse'] {
+  const permitted = (earlierConsent(joining, study) ?? joining.card).permittedUse;
+  return permitted.length > 0 ? permitted : [{ code: 'DUO:0000006', value: null }];
+}
 
 /** Returns the records that are still missing, in an order in which they can be added. The consent comes last. */
 export function recordsToJoin(joining: Joining, answers: JoiningAnswers): readonly GovernanceRecord[] {
@@ -102,7 +127,6 @@ export function recordsToJoin(joining: Joining, answers: JoiningAnswers): readon
   const sameStudy = earlier?.study === study.id ? earlier : null;
   const agreed =
     sameStudy?.approval === (approval?.id ?? null) && sameStudy.validUntil >= today ? [sameStudy.validUntil] : [];
-  const permittedUse = earlier?.permittedUse ?? card.permittedUse;
   const consent: Consent = {
     kind: 'consent',
     id: recordId(`${card.dataset}-v${card.version}-${study.id}`, [...records, ...needed]),
@@ -112,14 +136,14 @@ export function recordsToJoin(joining: Joining, answers: JoiningAnswers): readon
     study: study.id,
     approval: approval?.id ?? null,
     agreement: sameStudy?.agreement ?? null,
-    termsHash,
+    ...(termsHash !== null && { termsHash }),
     lawfulBasis: answers.lawfulBasis,
     validFrom: today,
     validUntil: [study.endsOn, ...agreed].reduce(
       (first, day) => (day < first ? day : first),
       approval?.validUntil ?? study.endsOn,
     ),
-    permittedUse: permittedUse.length > 0 ? permittedUse : [{ code: 'DUO:0000006', value: null }],
+    permittedUse: answers.permittedUse ?? permittedUseSoFar(joining, answers.study),
     statements: { noOtherIdentifiers: true, mayWithdraw: true },
     signatures: answers.names.map((name, place) => ({ name, role: place === 0 ? 'steward' : 'second-steward', atMs })),
     needsSecondSignature: needsTwoSignatures(joining, answers.study),

@@ -2,6 +2,7 @@
 // hold names, numbers, dates and counts, but never name a patient. They can be exported as JSON and as FHIR R5.
 
 import { z } from 'zod';
+import { researchKinds } from '../../options/research-kinds.ts';
 import { datasetIdSchema, permittedUseSchema, signatureSchema } from './dataset.ts';
 
 const count = z.int().nonnegative();
@@ -19,8 +20,6 @@ export const recordIdSchema = z
 /** The name and hash of a record's supporting document. The file itself is not copied. */
 const documentSchema = z.strictObject({ fileName: z.string().max(300), sha256: hash }).nullable();
 
-export const researchKinds = ['methods', 'general', 'health', 'disease', 'genetic', 'ancestry'] as const;
-
 /** A study that datasets may be used in: either a federated study, or runs on this computer. */
 const studyEntrySchema = z.strictObject({
   kind: z.literal('study'),
@@ -32,8 +31,9 @@ const studyEntrySchema = z.strictObject({
   uses: z.strictObject({
     research: z.array(z.enum(researchKinds)).min(1),
     disease: line.nullable(),
-    isCommercial: z.boolean(),
-    isForProfit: z.boolean(),
+    /** Null if nobody has stated it. Data that is restricted to non-commercial use is then refused. */
+    isCommercial: z.boolean().nullable(),
+    isForProfit: z.boolean().nullable(),
     country: z.string().length(2).nullable(),
     institution: line.nullable(),
   }),

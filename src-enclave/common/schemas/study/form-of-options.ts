@@ -2,6 +2,7 @@
 
 import { builtInLicence, generalModel, isBuiltInModel } from '../../options/built-in-models.ts';
 import { studyDefaults } from '../../options/study-defaults.ts';
+import { usesOfOptions } from '../datasets/stated-uses.ts';
 import { hasFields } from '../tasks/index.ts';
 import { hiddenOptionsOf } from './hidden-options.ts';
 import { splitNames } from './name-lists.ts';
@@ -18,6 +19,7 @@ export function formOfOptions(options: StudyOptions): StudyForm {
     title: options.title ?? '',
     office: options.office ?? '',
     purpose: options.purpose ?? '',
+    uses: usesOfOptions(options),
     like: null,
     task,
     labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({ name, meaning: meanings.get(name) ?? '' })),

@@ -7,6 +7,7 @@ import { readingFields } from '../../options/reading.ts';
 import { recipeFields } from '../../options/recorded.ts';
 import { trainingOptions } from '../../options/table.ts';
 import { savingsSchema } from '../../wire/step-compression.ts';
+import { statedUsesSchema } from '../datasets/stated-uses.ts';
 import { federationSchema, recipeSchema } from '../recipe.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
 import { countTermsSchema, nameInStudySchema } from './count-terms.ts';
@@ -57,6 +58,8 @@ export const termFieldsSchema = z.strictObject({
   title: line,
   office: line,
   purpose: z.string().trim().min(1).max(4000),
+  /** The kind of research, and whether it is commercial. Absent if the study office stated neither. */
+  uses: statedUsesSchema.optional(),
   /** A description of each label, so that all hospitals apply it the same way. Absent if the study office gave none. */
   meanings: z.record(line, line).optional(),
   isSimulated: z.boolean(),

@@ -31,6 +31,7 @@ import {
   type OptionValues,
   type StudyOptions,
 } from './study-options.ts';
+import { optionsOfUses, statedUsesSchema } from '../datasets/stated-uses.ts';
 import { adapterOptions } from '../../options/table.ts';
 
 const line = z.string().max(400);
@@ -39,6 +40,7 @@ export const studyFormSchema = z.strictObject({
   title: line,
   office: line,
   purpose: z.string().max(4000),
+  uses: statedUsesSchema.extend({ disease: z.string().max(300).optional() }).optional(),
   /** The simulation that supplies every setting that the form has no field for. */
   like: runIdSchema.nullable(),
   /** The options of a repeated study that the form has no field for. */
@@ -164,6 +166,7 @@ export function optionsOfFields(form: StudyForm): FieldOptions {
     title: form.title.trim(),
     office: form.office.trim(),
     purpose: form.purpose.trim(),
+    ...optionsOfUses({ ...form.uses, disease: unlessBlank(form.uses?.disease) }),
     task,
     labels: labels.map(({ name }) => name),
     meanings: meanings.length > 0 ? Object.fromEntries(meanings) : undefined,

@@ -17,6 +17,7 @@ import {
   type Aggregation,
   type AggregationRule,
 } from '../../wire/aggregation-rule.ts';
+import { optionsOfUses } from '../datasets/stated-uses.ts';
 import { deltaFor } from '../dp/dp-plan.ts';
 import { scheduleOfSplit, type Recipe } from '../recipe.ts';
 import type { Form } from '../tasks/fields/form.ts';
@@ -186,6 +187,7 @@ export function optionsOfTerms(stored: StudyTerms): OptionValues {
     title: terms.title,
     office: terms.office,
     purpose: terms.purpose,
+    ...optionsOfUses(terms.uses),
     labels: recipe.labels,
     meanings: terms.meanings,
     maskIdentifiers: (terms.redactsInputs === true && !redactsByDefault(recipe)) || undefined,

@@ -1,6 +1,8 @@
 // Defines the flags of the commands for datasets and records.
 
-import { output, passphraseFlag, type Flag, type FlagGroup } from '../flags.ts';
+import { dataOptions } from '../../../common/options/table.ts';
+import { flagsOf, output, passphraseFlag, type Flag, type FlagGroup } from '../flags.ts';
+import { permissionFlags } from './permission-flags.ts';
 
 const storedGroup: FlagGroup = ['Stored data:', passphraseFlag];
 const outFlag: Flag = ['--out <file>', 'write to this file instead of standard output'];
@@ -17,7 +19,7 @@ export const privacyAccountFlags: readonly FlagGroup[] = [
   output,
 ];
 
-const consentSourceGroup: FlagGroup = [
+export const consentSourceGroup: FlagGroup = [
   'Patients’ consent:',
   ['--accept-consent', 'confirm the meanings that are filled in, for this file and later ones'],
   ['--consent-column <name>', 'read consent from this column'],
@@ -114,7 +116,29 @@ export const tableFlags: readonly FlagGroup[] = [
   output,
 ];
 
+const { encoding, sheet, hiddenRows, task, text, pair, person, split, ignoreCase } = dataOptions;
+
+export const modelLabelledFlag: Flag = [
+  '--model-labelled',
+  'mark the labels as model-generated on the dataset card and in every run',
+];
+
 export const importFlags: readonly FlagGroup[] = [
+  [
+    'Dataset:',
+    ['--dataset <name>', 'name of the dataset; an existing one gets a new version', 'from the file’s name'],
+    ...flagsOf({ task, text, pair }),
+    ['--label <column>', 'column with the label or response; for multi-label or a form, also a,b,c or dx_*'],
+    ...flagsOf({ person, split, ignoreCase, encoding, sheet, hiddenRows }),
+  ],
+  [
+    'Project and permission:',
+    ['--project <title|id>', 'project that may use the dataset; a new title records a new project', 'none yet'],
+    ['--sponsor <name>', 'sponsor of a new project'],
+    ['--purpose <text>', 'purpose of a new project'],
+    ['--hospital <name>', 'name of this hospital', 'as in the last permission'],
+    ...permissionFlags,
+  ],
   [
     'Import:',
     ['--answers <file>', 'JSON file that answers the import’s questions; - reads standard input'],
@@ -123,11 +147,8 @@ export const importFlags: readonly FlagGroup[] = [
     ['--describe <text>', 'with --labels, rank the texts by this description of the finding'],
     ['--label-values <value=meaning,…>', 'what the values of coded label columns mean, such as 1=yes,2=no,-1=skip'],
     ...joinTableFlags,
-    ['--model-labelled', 'mark the labels as model-generated on the dataset card and in every run'],
-    [
-      '--confirm-reading',
-      'with --answers, continue although the plausibility check suggests that the file was misread',
-    ],
+    modelLabelledFlag,
+    ['--confirm-reading', 'continue although the plausibility check suggests that the file was misread'],
     ['--resume <id>', 'resume an unfinished import'],
     ['--list', 'list unfinished imports'],
     ['--cancel <id>', 'delete an unfinished import'],

@@ -4,6 +4,7 @@ import type { Examples } from '../command-help.ts';
 
 export const importExamples: Examples = [
   ['import letters.csv', 'import interactively; Ctrl-C saves your answers so far'],
+  ['import letters.csv --label thrombosis --sign "Ada Okafor"', 'import without prompts, and add a permission later'],
   ['import letters.csv --print-answers > answers.json'],
   ['import letters.csv --answers answers.json --passphrase-file secret.txt'],
   ['import --resume import-0a1b2c3d4e5f'],

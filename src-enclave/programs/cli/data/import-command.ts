@@ -1,8 +1,7 @@
-// Implements `cloister import`, which goes through the steps in common/schemas/datasets/import-steps.ts with answers from a file or from the
+// Implements `cloister import`, which goes through the steps in common/schemas/datasets/import-steps.ts with answers from flags, a file or the
 // terminal. An interrupted import keeps the answers given so far.
 
 import { resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { Failure } from '../../../common/base/failure.ts';
 import { typedText } from '../../../data/readers/typed-text.ts';
@@ -14,7 +13,7 @@ import {
   type ImportAnswers,
 } from '../../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../../common/schemas/datasets/import-view.ts';
-import { labellingSplit, typedLabels } from '../../../common/schemas/datasets/labelling.ts';
+import { flagOf } from '../../../common/options/option.ts';
 import { isConsentProblem } from '../../../common/schemas/datasets/refusals.ts';
 import { openDoubts } from '../../../common/schemas/datasets/plausibility.ts';
 import type { TryTraining } from '../../../data/registry/training-sample.ts';
@@ -22,22 +21,18 @@ import type { Detectors } from '../../../workflows/runs/word-detectors.ts';
 import { rowsOf } from '../../../data/registry/card-facts.ts';
 import { formatCount } from '../../../reports/format.ts';
 import { printable, type Invocation, type GivenFlags } from '../invocation.ts';
-import type { CliContext } from '../cli-context.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { optionalText, readGivenOrInput } from '../read-flags.ts';
-import { withConsentFlags } from './consent-reading-flags.ts';
-import { describeConsentReading } from './consent-reading-prompts.ts';
+import { answerImport, describeOutcome, withAnswers } from './import-answering.ts';
+import { answerFlagNames, sourceOfFlags, withConsent, withFlags } from './import-flags.ts';
 import { withLabelColumn, withStoredRoles } from './import-label-column.ts';
-import { withLabelValues } from './import-label-prompts.ts';
-import { answerOnTerminal } from './import-prompts.ts';
-import { describeLabels } from './import-reading.ts';
-import { describeProblem, describeReading, describeSource, describeSplit } from './import-messages.ts';
-import { watchInterrupts } from '../interrupts.ts';
+import { describeProblem, describeSource } from './import-messages.ts';
 import { joinFlags } from '../study/join-table-flags.ts';
 import { openHospital } from '../open-hospital.ts';
 import { terminalPrompter, type Prompter } from '../prompter.ts';
-import { createTransferPresenter } from '../transfer-presenter.ts';
-import type { ImportSession } from './import-session.ts';
+import { openImportSession, type ImportSession } from './import-session.ts';
+import { permissionFlagNames } from './permission-flags.ts';
+import { describePermission } from './signing-flags.ts';
 import { restoreAfterImport } from '../../../data/registry/versions/restore-values.ts';
 import { describeWithdrawal } from './withdrawal-messages.ts';
 import { describeRestored } from './restore-command.ts';
@@ -49,8 +44,8 @@ export async function runImport(
   source: string | null,
   asked: Invocation,
   asking: Prompter | null = terminalPrompter(asked),
-  tryTraining: TryTraining = lazyTestRun(asked.context),
-  detectors: Detectors = lazyDetectors(asked.context),
+  tryTraining?: TryTraining,
+  detectors?: Detectors,
 ): Promise<ExitCode> {
   const { given, isJson, context, print } = asked;
   const answers = await answersOf(given);
@@ -64,10 +59,9 @@ export async function runImport(
     );
   // The paths to read are not known yet if they are in the stored data (`--resume`) or may be typed at a prompt. In those cases every file
   // stays readable.
-  const isOpen = resumed !== null || (answers === null && given['printAnswers'] !== true);
+  const isOpen = resumed !== null || (answers === null && given['printAnswers'] !== true && asking !== null);
   const data = await openHospital(asked, { mayCreate: true, prompter: asking });
-  const presenter = createTransferPresenter(context, isJson);
-  const watch = watchInterrupts(context, () => context.stderr.write('Stopping. Your answers so far are saved.\n'));
+  const { signal, sessionFor, close } = openImportSession(asked, { data, study: null, tryTraining, detectors });
   try {
     if (isListing) {
       const found = await data.imports.list();
@@ -88,23 +82,21 @@ export async function runImport(
       reads: isOpen ? ['/'] : [],
       own: runFolders(data.datasets),
     });
-    const joined = joinFlags(source ?? '', given);
+    const joined = { ...sourceOfFlags(given), ...joinFlags(source ?? '', given) };
     const withJoin = (read: ImportAnswers['source']) => importAnswerSchemas.source.parse({ ...read, ...joined });
-    let found =
+    let begun =
       resumed === null
-        ? await data.imports.begin(resolve(source ?? ''), withJoin(answers?.source), { signal: watch.signal })
+        ? await data.imports.begin(resolve(source ?? ''), withJoin(answers?.source), { signal })
         : await data.imports.view(resumed);
     if (resumed !== null && Object.keys(joined).length > 0) {
-      found = await data.imports.answer(resumed, 'source', withJoin(answers?.source ?? found.answers.source));
+      begun = await data.imports.answer(resumed, 'source', withJoin(answers?.source ?? begun.answers.source));
       delete answers?.source;
     }
-    // The flags about consent are applied later, when the dataset has its name.
-    const suggested = given['printAnswers'] === true ? withConsent(found.suggestions, given) : found.suggestions;
-    const begun = { ...found, suggestions: withFlags(suggested, given) };
+    const session = sessionFor(begun.fileName);
     if (given['printAnswers'] === true) {
       if (resumed === null) await data.imports.cancel(begun.id);
       const hidden = hasHiddenRows(begun.facts) ? { source: { hiddenRows: 'leave-out', ...begun.answers.source } } : {};
-      const [proposed, aboutLabel] = withLabelColumn(begun.suggestions, begun.facts.source);
+      const [proposed, aboutLabel] = withLabelColumn(withConsent(session.suggested(begun), given), begun.facts.source);
       const all = { ...proposed, ...answerPlaceholders, ...begun.answers, ...hidden };
       context.stdout.write(`${JSON.stringify(all, null, 2)}\n`);
       if (aboutLabel !== null && begun.answers.fields === undefined)
@@ -115,30 +107,15 @@ export async function runImport(
         context.stderr.write(`note: ${printable(message)}\n`);
       return exitCodes.ok;
     }
-    const session: ImportSession = {
-      data,
-      flagged: (asFound) => withFlags(asFound, given),
-      withConsent: (asFound) => withConsent(asFound, given),
-      say: (lines) => {
-        if (!isJson) for (const line of lines) presenter.note(line);
-      },
-      signal: watch.signal,
-      tryTraining,
-      detectors,
-      openDetector: detectors.open,
-      onProgress: ({ what, done, total }) =>
-        presenter.show({
-          phase: what,
-          file: begun.fileName,
-          doneBytes: done,
-          totalBytes: total,
-          ...(what === 'comparing' ? { unit: 'rows' } : {}),
-        }),
-    };
     session.say(describeSource(begun));
     const ready =
       answers === null
-        ? await onTerminal(begun, session, asking)
+        ? await discardedOnFailure(
+            begun,
+            session,
+            resumed === null && asking === null,
+            async () => await answerImport(begun, session, asking),
+          )
         : await fromFile(
             begun,
             withConsent(
@@ -183,87 +160,32 @@ export async function runImport(
             ? [
                 'Only test runs can use this dataset until it has a permission. To add one, run: cloister consent add --from FILE',
               ]
-            : consents.map(
-                ({ id, study }) =>
-                  `Recorded permission ${id}. To train, run: cloister train --dataset ${card.dataset} --study ${study}`,
-              )),
+            : consents.flatMap(({ id, study }) => [
+                `The dataset may be used ${describePermission(data, id)}.`,
+                `Recorded permission ${id}. To train, run: cloister train --dataset ${card.dataset} --study ${study}`,
+              ])),
       ],
     );
     return exitCodes.ok;
   } finally {
-    watch.stop();
-    presenter.close();
+    close();
     data.close();
   }
 }
 
-function withConsent(answers: ImportAnswers, given: GivenFlags): ImportAnswers {
-  const { fields, task } = answers;
-  return fields === undefined
-    ? answers
-    : { ...answers, fields: { ...fields, ...withConsentFlags(fields, given, task?.dataset ?? '') } };
-}
-
-/** Applies `--confirm-reading`, `--labels`, `--label-values` and `--model-labelled` to the import's answers. */
-function withFlags(written: ImportAnswers, given: GivenFlags): ImportAnswers {
-  const asGiven = withLabelValues(written, optionalText(given, 'labelValues'));
-  const { identifiers } = asGiven;
-  const isConfirmed = given['confirmReading'] === true && identifiers !== undefined;
-  const answers = isConfirmed ? { ...asGiven, identifiers: { ...identifiers, confirmedReading: true } } : asGiven;
-  const [{ fields, split }, labels] = [answers, optionalText(given, 'labels')];
-  const description = optionalText(given, 'describe');
-  if (description !== null && labels === null)
-    throw new Failure('option-invalid', '--describe needs --labels, such as --labels yes,no.');
-  if (fields === undefined) return answers;
-  if (labels === null)
-    return given['modelLabelled'] === true ? { ...answers, fields: { ...fields, isModelLabelled: true } } : answers;
-  const columns = Object.fromEntries(Object.entries(fields.columns).filter(([, use]) => use !== 'answer'));
-  const isUsual = isDeepStrictEqual(split?.split, importAnswerSchemas.split.parse({}).split);
-  return {
-    ...answers,
-    fields: {
-      columns,
-      ...(fields.consent && { consent: fields.consent }),
-      ...(fields.notConsent && { notConsent: fields.notConsent }),
-      ...(fields.recordId !== undefined && { recordId: fields.recordId }),
-      toLabel: {
-        question: '',
-        proposes: true,
-        ...fields.toLabel,
-        labels: typedLabels(labels),
-        ...(description !== null && { description }),
-      },
-    },
-    ...(split && isUsual && { split: { ...split, split: labellingSplit } }),
-  };
-}
-
-/** Returns identifier detectors that are imported on first use, because they load the engines. */
-function lazyDetectors(context: CliContext): Detectors {
-  const load = async (): Promise<Detectors> =>
-    (await import('../../../workflows/runs/word-detectors.ts')).wordDetectors(context);
-  return { list: async () => await (await load()).list(), open: async (model) => await (await load()).open(model) };
-}
-
-/** Returns the function that does a test run. Its code is imported on first use, because it loads the engines. */
-function lazyTestRun(context: CliContext): TryTraining {
-  return async (sample, signal) => {
-    const { trainingProbe } = await import('../../../workflows/runs/compute/probe-training.ts');
-    return await trainingProbe(context)(sample, signal);
-  };
-}
-
-async function onTerminal(
-  begun: ImportView,
-  session: ImportSession,
-  asking: Prompter | null,
-): Promise<ImportView | null> {
-  if (asking === null)
-    throw new Failure(
-      'option-invalid',
-      `Cannot prompt for answers in a non-interactive session. Pass --answers FILE; cloister import FILE --print-answers prints a template. The import is saved as ${begun.id}.`,
-    );
-  return await answerOnTerminal(begun, session, asking);
+/** A script is corrected and started again, so its new import is discarded unless it was interrupted. */
+async function discardedOnFailure<Result>(
+  { id }: ImportView,
+  { data, signal }: ImportSession,
+  isNewScript: boolean,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    if (isNewScript && !signal.aborted) await data.imports.cancel(id);
+    throw error;
+  }
 }
 
 /** Applies the answers from an answers file. Returns null if a step is still unresolved. */
@@ -273,25 +195,14 @@ async function fromFile(
   session: ImportSession,
   isNew: boolean,
 ): Promise<ImportView | null> {
-  const { imports } = session.data;
-  let view = begun;
-  try {
-    for (const step of importStepIds)
-      if (answers[step] !== undefined && !(isNew && step === 'source'))
-        view = await imports.answer(view.id, step, answers[step], session.signal);
-    view = await imports.work(view.id, session);
-  } catch (error) {
-    // The user corrects a faulty answers file and starts again, so a new import is discarded unless it was interrupted.
-    if (isNew && !session.signal.aborted) await imports.cancel(view.id);
-    throw error;
-  }
-  const { consent } = view.facts;
-  // A reading that is only proposed is not applied, so its counts would mislead.
-  if (consent?.state !== 'proposed' || view.problems.some(isConsentProblem))
-    session.say(describeConsentReading(consent, view.answers.task?.dataset ?? ''));
-  session.say(describeReading(view));
-  session.say(describeLabels(view));
-  session.say(describeSplit(view));
+  const steps = importStepIds.filter((step) => !(isNew && step === 'source'));
+  const view = await discardedOnFailure(
+    begun,
+    session,
+    isNew,
+    async () => await withAnswers(begun, steps, answers, session),
+  );
+  session.say(describeOutcome(view));
   return view.state === 'ready-to-sign' ? view : null;
 }
 
@@ -332,6 +243,14 @@ const maxAnswersLength = 1_000_000;
 async function answersOf(given: GivenFlags): Promise<ImportAnswers | null> {
   const path = optionalText(given, 'answers');
   if (path === null) return null;
+  const other = [...answerFlagNames, ...permissionFlagNames, 'project', 'sponsor', 'purpose', 'hospital', 'sign'].find(
+    (name) => name in given,
+  );
+  if (other !== undefined)
+    throw new Failure(
+      'option-invalid',
+      `${flagOf(other)} cannot be combined with --answers. Put it in the answers file.`,
+    );
   const text = await typedText(await readGivenOrInput(path, 'answers file'));
   if (text.length > maxAnswersLength)
     throw new Failure('option-invalid', 'The answers file is larger than 1 MB. Check the path passed to --answers.');

@@ -1,15 +1,9 @@
 // Asks on the terminal what the values of coded label columns and the positions of multi-hot vectors mean. No meaning is preselected,
 // because it would be a guess.
 
-import { Failure } from '../../../common/base/failure.ts';
-import type { ImportAnswers } from '../../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../../common/schemas/datasets/import-view.ts';
 import { typedLabels } from '../../../common/schemas/datasets/labelling.ts';
-import {
-  labelValuesSyntax,
-  openQuestions,
-  parseLabelValues,
-} from '../../../common/schemas/tasks/multi-label/label-values.ts';
+import { openQuestions } from '../../../common/schemas/tasks/multi-label/label-values.ts';
 import { formatCount } from '../../../reports/format.ts';
 import type { ImportSession } from './import-session.ts';
 import type { Prompter } from '../prompter.ts';
@@ -21,14 +15,6 @@ const choices = [
   { value: 'skip', name: 'leave the row out' },
   { value: 'label', name: 'the value is itself a label' },
 ];
-
-/** Adds the text of `--label-values` to an import's answers. @throws Failure option-invalid. */
-export function withLabelValues(answers: ImportAnswers, flag: string | null): ImportAnswers {
-  if (flag === null || answers.fields === undefined) return answers;
-  const given = parseLabelValues(flag);
-  if (given === null) throw new Failure('option-invalid', `--label-values ${labelValuesSyntax}.`);
-  return { ...answers, fields: { ...answers.fields, labelValues: { ...answers.fields.labelValues, ...given } } };
-}
 
 /** Asks about each value whose meaning is unknown, and reads the source again with the answers. */
 export async function askLabelValues(

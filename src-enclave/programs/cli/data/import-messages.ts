@@ -11,7 +11,10 @@ import { splitUnitOf } from '../../../common/schemas/datasets/dataset.ts';
 const hints: Partial<Record<ImportProblem['code'], string>> = {
   'join-open':
     'Add --join COLUMN, and --label-table FILE if several tables have it. If none does, set "fileColumn": null under "source" in the answers file.',
-  'no-answer': 'If the data has no labels, pass the labels to assign in the app, such as --labels yes,no.',
+  'no-answer':
+    'Name the label column with --label. If the data has no labels, pass the labels to assign in the app, such as --labels yes,no.',
+  'no-text': 'Name it with --text.',
+  'no-pair': 'Name it with --pair.',
   'too-many-answers': 'For free-text responses, choose the task “generation”.',
   'answer-lists': 'For several labels per row, choose the task “multi-label”.',
   'label-values':
@@ -26,8 +29,8 @@ const hints: Partial<Record<ImportProblem['code'], string>> = {
   'id-kind-needed':
     'If they do, pass --id-kind with the other dataset’s kind of patient ID. Otherwise pass --id-kind own.',
   'answers-alike':
-    'Set "ignoreCase" under "minimise" in the answers file: true merges these labels, and false keeps them apart.',
-  'reading-unconfirmed': 'To confirm it in an import with --answers, add --confirm-reading.',
+    'To merge these labels, add --ignore-case. In an answers file, set "ignoreCase" under "minimise": true merges them, and false keeps them apart.',
+  'reading-unconfirmed': 'To confirm it without a prompt, add --confirm-reading.',
   'sample-unread':
     'To review the sample, run cloister import interactively. If 60 texts have no missed identifier, fewer than 5% of all texts are likely to have one.',
   'sample-left': 'Review more texts, or add patterns for the missed identifiers.',

@@ -2,11 +2,12 @@
 // invalid answer is asked again. Ctrl-C exits and keeps all answers.
 
 import { resolve } from 'node:path';
-import { duoTerms, type ColumnUse } from '../../../common/schemas/datasets/dataset.ts';
+import type { ColumnUse } from '../../../common/schemas/datasets/dataset.ts';
 import { canBeRecordId } from '../../../common/schemas/datasets/id-column.ts';
 import {
   importAnswerSchemas,
   importSteps,
+  type ImportAnswer,
   type ImportStepId,
   withFreeName,
 } from '../../../common/schemas/datasets/import-steps.ts';
@@ -19,7 +20,6 @@ import {
   seemingConsentColumns,
 } from '../../../common/schemas/datasets/consent-reading.ts';
 import { askConsentReading, askConsentSource, describeConsentReading } from './consent-reading-prompts.ts';
-import { lawfulBases } from '../../../common/schemas/datasets/records.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import { hasLabelSets, hasPair, hasTarget, specOf, supports } from '../../../common/schemas/tasks/index.ts';
 import { askAfterReading } from './import-reading.ts';
@@ -27,6 +27,9 @@ import { askLabelNames, askLabelValues } from './import-label-prompts.ts';
 import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
 import { describeProblem, describeReading, describeSplit, describeTraining } from './import-messages.ts';
+import { askPermission } from './import-permission.ts';
+import type { GivenFlags } from '../invocation.ts';
+import { optionalText } from '../read-flags.ts';
 import type { Prompter } from '../prompter.ts';
 import { taskSchema } from '../../../common/schemas/recipe.ts';
 import type { ImportSession } from './import-session.ts';
@@ -59,7 +62,8 @@ export async function answerOnTerminal(
     try {
       view = await imports.answer(view.id, step, await asked(step, view, session, prompter), session.signal);
     } catch (error) {
-      if (!(error instanceof Failure) || error.code !== 'option-invalid') throw error;
+      // The permission's prompts check their own answers, so its errors come from flags, which asking again cannot change.
+      if (!(error instanceof Failure) || error.code !== 'option-invalid' || step === 'permission') throw error;
       session.say([error.message]);
       continue;
     }
@@ -78,7 +82,8 @@ export async function answerOnTerminal(
     }
     if (before.facts.split === null) session.say(describeSplit(view));
     const isToLabel = view.answers.fields?.toLabel !== undefined;
-    if (view.facts.split !== null && view.facts.training === null && !isToLabel)
+    // An invitation has its own estimate.
+    if (view.facts.split !== null && view.facts.training === null && !isToLabel && session.study === null)
       view = await withEstimate(view, session);
   }
   for (const problem of view.problems) session.say([`note: ${describeProblem(problem)}`]);
@@ -100,7 +105,7 @@ async function askConsent(view: ImportView, session: ImportSession, prompter: Pr
 
 /** Asks for the columns, and for a source of consent unless a flag names one or a heading raises the question. */
 async function askColumns(view: ImportView, session: ImportSession, prompter: Prompter): Promise<unknown> {
-  const chosen = await askFields({ ...view, suggestions: session.flagged(view.suggestions) }, prompter);
+  const chosen = await askFields({ ...view, suggestions: session.suggested(view) }, prompter);
   const { data: parsed } = importAnswerSchemas.fields.safeParse(chosen);
   const { fields } = session.withConsent({ task: view.answers.task, fields: parsed });
   const { columns: all = [], kind } = view.facts.source ?? {};
@@ -180,7 +185,11 @@ async function asked(
     case 'source':
       return view.answers.source;
     case 'task':
-      return await askTask(view, new Set(session.data.datasets.names()), prompter);
+      return await askTask(
+        { ...view, suggestions: session.suggested(view) },
+        new Set(session.data.datasets.names()),
+        prompter,
+      );
     case 'fields':
       return await askColumns(view, session, prompter);
     case 'minimise':
@@ -188,11 +197,12 @@ async function asked(
     case 'identifiers':
       return await askAfterReading(view, session, prompter, async () => await askIdentifiers(view, session, prompter));
     case 'permission':
-      return await askPermission(session, prompter);
+      return await askPermission(view, session, prompter);
     case 'split':
       return await askSplit(view, prompter);
     case 'sign-off':
-      return await askSignOff(view, prompter);
+      // A signature by flag that has left the step open is asked for.
+      return (view.answers['sign-off'] ? null : signOffOfFlags(session.given)) ?? (await askSignOff(view, prompter));
   }
 }
 
@@ -368,45 +378,6 @@ async function askModel(
   return chosen === '' ? null : chosen;
 }
 
-async function askPermission({ data }: ImportSession, prompter: Prompter): Promise<unknown> {
-  const studies = data.records.list('study');
-  const approvals = data.records.list('approval');
-  const isNow =
-    studies.length > 0 &&
-    approvals.length > 0 &&
-    (await prompter.confirm('Record the permission now? Until then, only test runs can use the dataset.', true));
-  if (!isNow) return { when: 'later' };
-  const study = await prompter.select(
-    'Project',
-    studies.map(({ id, title }) => ({ value: id, name: title, description: id })),
-  );
-  const fitting = approvals.filter((approval) => approval.studies.includes(study));
-  if (fitting.length === 0)
-    throw new Failure('option-invalid', 'No ethics approval covers this project. Add one with cloister record add.');
-  const approval = await prompter.select(
-    'Ethics approval',
-    fitting.map(({ id, number, validUntil }) => ({ value: id, name: `${number}, valid until ${validUntil}` })),
-  );
-  const code = await prompter.select(
-    'Permitted use of the data',
-    Object.entries(duoTerms).map(([value, name]) => ({ value, name: `${name} (${value})` })),
-    'DUO:0000042',
-  );
-  const value = await prompter.input('Disease, country or date that this use refers to, if any', '');
-  return {
-    when: 'now',
-    hospital: await prompter.input('Name of this hospital'),
-    study,
-    approval,
-    lawfulBasis: await prompter.select(
-      'Lawful basis',
-      lawfulBases.map((name) => ({ value: name, name })),
-    ),
-    validUntil: await prompter.input('Valid until', fitting.find(({ id }) => id === approval)?.validUntil),
-    permittedUse: [{ code, value: value.trim() === '' ? null : value }],
-  };
-}
-
 async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> {
   const given = view.answers.split ?? view.suggestions.split;
   const hasTwins = view.problems.some(({ code }) => code === 'duplicates-across');
@@ -433,6 +404,13 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
   );
   const [train = 0, validation = 0, test = 0] = text.split('/').map(Number);
   return { split: { kind: 'ratio', train, validation, test, seed: 1 }, duplicates: given?.duplicates ?? 'refuse' };
+}
+
+/** `--sign` makes both of the statements that `askSignOff` asks for. Returns null without that flag. */
+export function signOffOfFlags(given: GivenFlags): ImportAnswer<'sign-off'> | null {
+  const name = optionalText(given, 'sign');
+  const statements = { noOtherIdentifiers: true, mayWithdraw: true };
+  return name === null ? null : { name, statements, secondName: optionalText(given, 'secondSign') };
 }
 
 async function askSignOff(view: ImportView, prompter: Prompter): Promise<unknown> {

@@ -12,6 +12,7 @@ import type { TrainOptions } from '../../../common/options/run-options.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../../../common/schemas/study/hospital-job.ts';
 import { expectRegistered } from '../../../data/registry/permission.ts';
 import type { GivenFlags, Invocation } from '../invocation.ts';
+import { permissionFlagNames } from '../data/permission-flags.ts';
 import { hoursFlag } from './join-hours.ts';
 import { membersCodeFlag } from './join-members.ts';
 import type { JoinedStudy } from './joined-study.ts';
@@ -21,7 +22,8 @@ import type { WithDatasets } from '../train/run-datasets.ts';
 
 const placeFlags = ['threads', 'weights', 'engine', 'arithmetic', 'epsilon', 'delta'] as const;
 const shieldingFlags = ['shielded', 'masks', 'accelerator'] as const;
-const otherAgreedFlags = ['dataset', 'study', 'sign', 'secondSign', 'map', 'showOwn'] as const;
+const signingFlags = ['sign', 'secondSign', ...permissionFlagNames] as const;
+const otherAgreedFlags = ['dataset', 'study', ...signingFlags, 'map', 'showOwn'] as const;
 
 /**
  * Resolves `--engine` to a concrete engine. `gpu` means the first GPU engine that computes correctly on this computer.
@@ -115,8 +117,9 @@ export async function agreementOfFlags(
   const hasData = ownFlags['data'] !== undefined;
   const dataset = optionalText(given, 'dataset');
   if (dataset !== null && hasData) throw new Failure('option-invalid', '--data cannot be combined with --dataset.');
-  if (dataset === null && given['sign'] !== undefined)
-    throw new Failure('option-invalid', '--sign requires --dataset.');
+  const unused = dataset === null ? signingFlags.find((name) => name in given) : undefined;
+  if (unused !== undefined)
+    throw new Failure('option-invalid', `${flagOf(unused)} requires --dataset, or --data with --sign.`);
   if (dataset === null && !hasData && stored?.data)
     throw new Failure(
       'option-invalid',
@@ -135,7 +138,7 @@ export async function agreementOfFlags(
   if (given['showOwn'] === true && terms.counts?.results !== 'by-hospital')
     throw new Failure('option-invalid', 'This study’s terms do not include per-hospital results. Remove --show-own.');
   const studyOf = async (name: string): Promise<string> =>
-    await (await import('./join-records.ts')).studyToJoin(await store(), name, { terms, termsHash }, asked);
+    await (await import('./join-records.ts')).studyToJoin(await store(), name, checked, asked);
   // Paths are stored in full, because the app and a service start in other folders.
   const { data: path, labelTable, split, ...reading } = fileChoicesOf(options);
   const file = path === null ? null : { path: resolve(path), fileName: basename(path) };

@@ -29,6 +29,7 @@ import { agreementOfFlags, agreementText, resumedAgreement, shieldingOf } from '
 import { approve } from './join-approval.ts';
 import { logAnswers } from './join-answers.ts';
 import { describeHours } from './join-hours.ts';
+import { withImportedFile } from './join-import.ts';
 import { joinedStudy } from './joined-study.ts';
 import { confineJoin } from './join-confinement.ts';
 import { describeIssuedKeys, describeMembers } from './join-members.ts';
@@ -135,7 +136,8 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
 }
 
 /** @throws Failure. */
-export async function joinStudy(file: string | null, asked: Invocation): Promise<void> {
+export async function joinStudy(named: string | null, typed: Invocation): Promise<void> {
+  const { file, asked } = await withImportedFile(named, typed);
   await withDatasets(asked, async (datasets) => await join(file, datasets, asked));
 }
 

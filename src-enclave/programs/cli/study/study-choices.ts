@@ -37,6 +37,7 @@ import { countTermsOf } from '../../../common/schemas/study/count-terms.ts';
 import { withGivenFlags } from '../../../workflows/studies/given-adapter.ts';
 import type { FederationOptions } from '../../../ml/recipe/facts.ts';
 import type { Proposal } from '../../../ml/training/federated/recommend-mode.ts';
+import { usesOfOptions } from '../../../common/schemas/datasets/stated-uses.ts';
 import { meaningsOf } from '../../../workflows/runs/label-descriptions.ts';
 import { likeRun, withNumbersOf, type EarlierRun, type LikeRun } from '../../../workflows/studies/like-run.ts';
 import { readRunPlan } from '../../../workflows/runs/folder/run-folder.ts';
@@ -230,11 +231,13 @@ export async function planStudy(
     chosen.labels ??
     like?.labels ??
     (given['task'] === undefined ? samples.pairs.labels : []);
+  const uses = usesOfOptions(chosen);
   const study = {
     id: slugOf(title) || 'study',
     title,
     office,
     purpose,
+    ...(uses && { uses }),
     ...(chosen.meanings !== null && { meanings: meaningsOf(chosen.meanings, labels) }),
     isSimulated: chosen.simulated,
     hospitals,

@@ -13,6 +13,8 @@ import {
   officeKeyGroup,
   passphraseFlag,
 } from '../flags.ts';
+import { consentSourceGroup, modelLabelledFlag } from '../data/data-flags.ts';
+import { permissionFlags } from '../data/permission-flags.ts';
 import { tpmFlag } from '../server/image-flags.ts';
 import { dataHeading, registeredHeading } from '../../../common/options/commands.ts';
 import {
@@ -78,6 +80,11 @@ const serverFlag: Flag = [
 
 const { task: _task, labels: _labels, sample: _sample, ...ownRows } = dataOptions;
 
+const [, ...consentFlags] = consentSourceGroup;
+const nameOf = ([syntax]: Flag): string | undefined => syntax.split(' ')[0];
+/** The flags about the patients' consent that only an imported file takes. */
+const importedConsentFlags = consentFlags.filter((flag) => !flagsOf(ownRows).map(nameOf).includes(nameOf(flag)));
+
 export const joinFlags: readonly FlagGroup[] = [
   [
     'Approval:',
@@ -112,14 +119,14 @@ export const joinFlags: readonly FlagGroup[] = [
     ...flagsOf(ownRows),
     ['--map <a=b,…>', 'map your labels to the study’s labels, such as ja=true,nein=false'],
   ],
+  ['Import (a real study stores --data as a registered dataset):', ...importedConsentFlags, modelLabelledFlag],
   [
     registeredHeading,
     ...flagsOf({
-      ...registeredOptions,
-      study: { ...registeredOptions.study, otherwise: 'the project with the invitation’s title' },
+      dataset: { ...registeredOptions.dataset, otherwise: 'with --data, named after the study' },
+      study: { ...registeredOptions.study, otherwise: 'the invitation’s project' },
     }),
-    ['--sign <name>', 'sign as data steward, extending the dataset’s permission to this invitation’s terms'],
-    ['--second-sign <name>', 'name of the second data steward, if the permission requires two signatures'],
+    ...permissionFlags,
     passphraseFlag,
     ['--without-withdrawn', 'resume after a withdrawal, without the withdrawn rows'],
   ],

@@ -50,6 +50,7 @@ export const governance: Translation<typeof english> = {
     'DUO-0000029': 'Ergebnisse müssen zurückgegeben werden',
   },
   bases: catalogues.de.lawfulBases,
+  commercial: { unstated: 'Keine Angabe', no: 'Nicht kommerziell', yes: 'Kommerziell oder gewinnorientiert' },
   research: {
     methods: 'Methoden',
     general: 'Allgemeine Forschung',
@@ -115,6 +116,9 @@ export const governance: Translation<typeof english> = {
     research: 'Art der Forschung',
     disease: 'Krankheit',
     isCommercial: 'Das Projekt ist kommerziell',
+    commercial: 'Kommerzielle Nutzung',
+    researchUnstated: 'Keine Angabe (Gesundheit)',
+    stated: 'Angabe der Studienleitung: {{uses}}.',
     startsOn: 'Beginn',
     endsOn: 'Ende',
     onWithdrawal: 'Bei Widerruf von Patienten während eines Laufs',

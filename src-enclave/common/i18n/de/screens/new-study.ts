@@ -36,6 +36,7 @@ export const newStudy: Translation<typeof english> = {
     title: 'Titel',
     office: 'Studienleitung',
     purpose: 'Zweck',
+    uses: 'Art der Forschung',
     task: 'Aufgabe',
     labels: 'Labels',
     extracted: 'Formular',

@@ -170,6 +170,9 @@ export const studies: Translation<typeof english> = {
       hospital: 'Geben Sie den Namen dieses Krankenhauses an.',
       basis: 'Wählen Sie die Rechtsgrundlage.',
       disease: 'Geben Sie die Erkrankung an.',
+      research: 'Dieser Datensatz erlaubt nur bestimmte Forschung. Wählen Sie die Art der Forschung.',
+      commercial:
+        'Dieser Datensatz erlaubt nur nicht kommerzielle Nutzung. Geben Sie an, ob die Studie kommerziell ist.',
       use: 'Dieser Datensatz erlaubt solche Forschung nicht. Wählen Sie einen anderen.',
       name: 'Unterschreiben Sie mit Ihrem Namen.',
       secondName: 'Eine zweite datenverantwortliche Person muss ebenfalls unterschreiben.',

@@ -49,6 +49,7 @@ export const governance = {
     'DUO-0000029': 'Results must be returned',
   },
   bases: catalogues.en.lawfulBases,
+  commercial: { unstated: 'Not stated', no: 'Non-commercial', yes: 'Commercial or for profit' },
   research: {
     methods: 'Methods',
     general: 'General research',
@@ -113,6 +114,9 @@ export const governance = {
     research: 'Research type',
     disease: 'Disease',
     isCommercial: 'The project is commercial',
+    commercial: 'Commercial use',
+    researchUnstated: 'Not stated (health)',
+    stated: 'Stated by the study office: {{uses}}.',
     startsOn: 'Start date',
     endsOn: 'End date',
     onWithdrawal: 'If patients are withdrawn during a run',

@@ -33,6 +33,7 @@ export const newStudy = {
     title: 'Title',
     office: 'Study office',
     purpose: 'Purpose',
+    uses: 'Research type',
     task: 'Task',
     labels: 'Labels',
     extracted: 'Form',

@@ -162,6 +162,8 @@ export const studies = {
       hospital: 'Enter the name of this hospital.',
       basis: 'Choose the legal basis.',
       disease: 'Enter the disease.',
+      research: 'This dataset permits only some kinds of research. Choose the research type.',
+      commercial: 'This dataset permits only non-commercial use. State whether the study is commercial.',
       use: 'This dataset does not permit research of this kind. Choose another dataset.',
       name: 'Enter your name to sign.',
       secondName: 'A second data steward must also sign.',
