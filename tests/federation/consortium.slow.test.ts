@@ -354,7 +354,7 @@ describe('one server', () => {
     const start = async () => await startServer({ ...options, port: Number(new URL(server).port) });
     const running = await start();
     await found();
-    const restarted = Promise.withResolvers<void>();
+    const killed = once(running.child, 'exit');
     const inSecondRound = new Set<string>();
     const studies = [];
     for (const [initial, step] of [
@@ -364,14 +364,15 @@ describe('one server', () => {
       await submit({ rounds: 3 }, adapterOf(initial));
       for (const hospital of members) {
         const train = adding(step, async (round) => {
-          if (round === 2) await (inSecondRound.add(`${initial} ${hospital.name}`) && restarted.promise);
+          if (round !== 2) return;
+          inSecondRound.add(`${initial} ${hospital.name}`);
+          await killed;
         });
         studies.push(hospital.join(await hospital.offer(), { train }));
       }
     }
     await expect.poll(() => inSecondRound.size, { timeout: 60_000 }).toBe(6);
     await running.end('SIGKILL');
-    restarted.resolve();
     await start();
     expect(await Promise.all(studies)).toEqual([13, 13, 13, 20.75, 20.75, 20.75].map(near));
   });

@@ -11,14 +11,7 @@ import { cliHere } from '../support/cli-here.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { freePort } from '../support/free-port.ts';
 import { refusingPort } from '../support/refusing-port.ts';
-import {
-  openStewardData,
-  pilotApproval,
-  pilotStudy,
-  prepareStore,
-  questionAnswers,
-  writePassphrase,
-} from '../support/steward.ts';
+import { openStewardData, prepareStore, writePassphrase } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
@@ -60,7 +53,6 @@ it('runs the commands of the federation guide from start to finish', async () =>
       succeeds: async () => expect(await ended, said).toBe(0),
     };
   };
-  const write = (name: string, value: unknown): void => writeFileSync(join(folder, name), JSON.stringify(value));
   const small = ['--model', await writeTinyModel(join(folder, 'tiny')), '--licence', 'none', '--max-tokens', '16'];
   const study = async (part: string, port: number): Promise<readonly string[]> => {
     const words = command(part).map((word) => word.replace(/^wss?:.*/, `ws://127.0.0.1:${port}`));
@@ -81,29 +73,7 @@ it('runs the commands of the federation guide from start to finish', async () =>
   ];
   const birch = start(withFile('birch'));
 
-  write('study.json', { ...pilotStudy, title: 'Thrombosis' });
-  write('approval.json', pilotApproval);
-  const { task } = questionAnswers();
-  write(
-    'answers.json',
-    questionAnswers({
-      task: task && { ...task, task: 'classification', dataset: 'letters' },
-      fields: { columns: { patient: 'person', letter: 'text', thrombosis: 'answer' } },
-    }),
-  );
-  for (const words of [
-    command('study.json'),
-    command('approval.json'),
-    [...command('cloister import'), '--answers', 'answers.json'],
-  ])
-    expect(await here([...words, ...unlock])).toMatchObject({ exitCode: 0 });
-  const registered = [...command('--sign'), ...unlock];
-  const unsigned = registered.toSpliced(registered.indexOf('--sign'), 2);
-  expect(await here([...unsigned, ...approve])).toMatchObject({
-    exitCode: 4,
-    message: expect.stringContaining('--sign'),
-  });
-  const ash = start([...registered, ...approve]);
+  const ash = start([...command('--committee'), ...unlock, ...approve]);
 
   // No sum is possible without cedar, so the key exchange waits for it, and no deadline has begun.
   await ash.says(/Waiting for cedar since .*; there is no deadline/);
@@ -129,7 +99,7 @@ it('runs the commands of the federation guide from start to finish', async () =>
     exitCode: 4,
     message: expect.stringContaining('--sign STEWARD'),
   });
-  const real = start([...registered, ...approveReal], sent);
+  const real = start([...command('--dataset letters --reference'), ...unlock, ...approveReal], sent);
   await real.says(/Signed a permission for these terms[^]*Offline/);
   await real.stop();
   await study('study pairs', 0);
@@ -141,7 +111,5 @@ it('runs the commands of the federation guide from start to finish', async () =>
   const data = await openStewardData(home);
   onTestFinished(() => data.close());
   expect(data.records.list('study')).toHaveLength(1);
-  expect(data.datasets.usesOf('letters')).toContainEqual(
-    expect.objectContaining({ kind: 'join', study: 'pilot', lastRound: 1 }),
-  );
+  expect(data.datasets.usesOf('letters')).toContainEqual(expect.objectContaining({ kind: 'join', lastRound: 1 }));
 });

@@ -26,7 +26,7 @@ function commandsOf(heading: string): string {
 type Server = 'attested' | 'ordinary';
 
 function scriptFor(server: Server): string {
-  if (server === 'ordinary') return ['1.', 'The short way', '7.'].map(commandsOf).join('');
+  if (server === 'ordinary') return ['1.', 'The short way', 'A second study', '7.'].map(commandsOf).join('');
   const joinAsAsh = 'take_part ash\nwait $! || true\n';
   const train = commandsOf('6.').replace('cloister office', 'take_part ash --members-code "$code"\ncloister office');
   return [...['1.', '2.', '3.', '4.', '5.'].map(commandsOf), joinAsAsh, train, commandsOf('7.')].join('');
@@ -64,7 +64,12 @@ export async function followStudyTutorial(server: Server): Promise<string> {
   const commands = read('shell.log').match(/^\++ node \S+\/cloister\.js /gm) ?? [];
   // A hospital's trace goes to its own log.
   const joins = ['ash', 'birch', 'cedar'].flatMap((name) => read(`${name}.log`).match(/cloister\.js join /g) ?? []);
-  expect(commands.length + joins.length).toBe(10);
+  // The office's command for the second study comes on top.
+  expect(commands.length + joins.length).toBe(server === 'ordinary' ? 11 : 10);
+  if (server === 'ordinary') {
+    const known = /^Every hospital has the identity .*/m.exec(page)?.[0];
+    for (const name of ['ash', 'birch', 'cedar']) expect(read(`${name}-second.log`)).toContain(known);
+  }
   expect(page).not.toContain('jq');
   const results = ['pilot/results/report.html', 'pilot/results/final'];
   expect(results.filter((path) => !page.includes(path) || !existsSync(join(cwd, path)))).toEqual([]);

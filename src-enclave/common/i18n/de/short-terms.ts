@@ -13,6 +13,7 @@ export const shortTerms = {
     leaving: 'Austritt',
   },
   shortened: '{{text}} … (gekürzt)',
+  commercial: 'Kommerzielle Nutzung.',
   continues: 'Ein früheres Modell wird weitertrainiert.',
   hospitals: {
     validator: '{{name}} (testet nur)',

@@ -4,7 +4,19 @@ import { unattested } from './unattested.ts';
 
 export const terms = {
   unattested,
+  uses: {
+    methods: 'Methodenforschung',
+    general: 'Allgemeine Forschung',
+    health: 'Gesundheitsforschung',
+    disease: 'Forschung zu einer bestimmten Krankheit',
+    named: 'Forschung zu {{disease}}',
+    genetic: 'Genetische Forschung',
+    ancestry: 'Forschung zur Abstammung',
+    commercial: 'Kommerziell oder gewinnorientiert',
+    nonCommercial: 'Nicht kommerziell',
+  },
   topics: {
+    uses: 'Nutzung',
     owner: 'Kopien',
     office: 'Studienleitung',
     server: 'Server',

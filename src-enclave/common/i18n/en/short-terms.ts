@@ -14,6 +14,7 @@ export const shortTerms = {
     leaving: 'Leaving',
   },
   shortened: '{{text}} … (shortened)',
+  commercial: 'Commercial use.',
   continues: 'Continues an earlier model.',
   hospitals: {
     validator: '{{name}} (tests only)',

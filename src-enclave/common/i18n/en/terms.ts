@@ -5,7 +5,19 @@ import { unattested } from './unattested.ts';
 
 export const terms = {
   unattested,
+  uses: {
+    methods: 'Research on methods',
+    general: 'General research',
+    health: 'Health research',
+    disease: 'Research on a specific disease',
+    named: 'Research on {{disease}}',
+    genetic: 'Genetic research',
+    ancestry: 'Research on ancestry',
+    commercial: 'Commercial or for profit',
+    nonCommercial: 'Non-commercial',
+  },
   topics: {
+    uses: 'Use',
     owner: 'Copies',
     office: 'Office',
     server: 'Server',

@@ -90,7 +90,11 @@ export function fixedRows(reading: TermsReading, cost?: StudyCost): readonly Sho
     statements: stated(...statements),
   });
   return [
-    row('purpose', recipe.from !== undefined && !counts?.given && sentence('shortTerms.continues')),
+    row(
+      'purpose',
+      terms.uses?.isCommercial === true && sentence('shortTerms.commercial'),
+      recipe.from !== undefined && !counts?.given && sentence('shortTerms.continues'),
+    ),
     row('hospitals', terms.mayAddHospitals && sentence('shortTerms.hospitals.mayAdd')),
     row('sent', ...whatLeaves(reading)),
     row('readers', ...whoReads(reading)),

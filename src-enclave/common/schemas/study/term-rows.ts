@@ -47,9 +47,18 @@ type Reader = { readonly hospital?: string | undefined; readonly validates?: tru
 const namesOf = (terms: StudyTerms, ids: readonly string[]): string[] =>
   ids.map((id) => nameInList(hospitalNameIn(terms, id)));
 
+function describeUses({ research, disease, isCommercial }: NonNullable<StudyTerms['uses']>): Sentence {
+  const isNamed = research === 'disease' && disease !== undefined;
+  return sentences(
+    isNamed ? sentence('terms.uses.named', { disease }) : research && sentence(`terms.uses.${research}`),
+    isCommercial !== undefined && sentence(isCommercial ? 'terms.uses.commercial' : 'terms.uses.nonCommercial'),
+  );
+}
+
 /** The topics that also apply to a hospital that only validates. */
 const validatorTopics: ReadonlySet<TermRow['topic']> = new Set([
   'purpose',
+  'uses',
   'hospitals',
   'server',
   'model',
@@ -80,6 +89,7 @@ export function termRows(
   const rows: Rows = [
     ['office', terms.office],
     ['purpose', terms.purpose],
+    ['uses', terms.uses && describeUses(terms.uses)],
     [
       'hospitals',
       clauses(
