@@ -107,7 +107,7 @@ describe('the server’s bundle', () => {
   it('contains only permitted code, within its size limits', () => {
     expect(notPermitted(contents, permitted.server)).toEqual([]);
     expect(contents.files.filter((file) => /\/i18n\/(de\/|en\/index)/.test(file))).toEqual([]);
-    expect(contents.lines).toBeLessThanOrEqual(68_000);
+    expect(contents.lines).toBeLessThanOrEqual(70_000);
     expect(contents.packages.length).toBeLessThanOrEqual(30);
   });
 

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { existsSync, globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
@@ -23,6 +23,7 @@ import {
   consortiumIn,
   forgetMember,
   replaceIdentity,
+  withConsortium,
 } from '../../src-enclave/workflows/runs/consortium/membership.ts';
 import { StudyFolder } from '../../src-enclave/workflows/runs/study-folder.ts';
 import { startServer } from '../support/federation/server-process.ts';
@@ -203,6 +204,16 @@ describe('a dishonest office', () => {
     await Promise.all(offers.map(async ([one, offer]) => await one.join(offer, { answer })));
     const [known] = await consortiaIn(ash.book);
     expect(known?.members.map(({ hospital }) => hospital).toSorted()).toEqual(['birch', 'cedar']);
+  });
+
+  it('cannot drop a member from the sums by making it a validator', async () => {
+    const { ash, birch, cedar, submit } = await founded(four);
+    await submit({
+      hospitals: threeHospitals,
+      counts: { results: 'pooled', validators: ['elm'], hidesSmallCounts: true },
+    });
+    beside(joinAll([birch, cedar]));
+    await expect(joinOffer(ash)).rejects.toMatchObject(refusal('members-not-confirmed', /elm is missing/));
   });
 
   it('cannot pose as the known members to read a hospital’s contribution', async () => {
@@ -412,6 +423,36 @@ describe('one server', () => {
     expect(existsSync(join(state, 'studies', termsHash(withPads.terms)))).toBe(false);
     for (let count = 0; count < maxUnfinishedStudies; count++) await submit();
     await expect(submit()).rejects.toThrow(/already has 32 unfinished studies/);
+  });
+
+  it('passes a newer policy to a hospital whose own has expired', async () => {
+    const { ash, create, offer } = await founded();
+    await ash.book.update((book) => {
+      const known = consortiumIn(book, ash.id);
+      return withConsortium(book, {
+        ...known,
+        server: { ...known.server, policy: policy.replace('2036', '2026').replace('2026-01', '2025-01') },
+      });
+    });
+    await expect(ash.fetch()).rejects.toMatchObject({ code: 'policy-refused' });
+    await offer(await create(), { policy: policy.replace('"version":1', '"version":2') });
+    expect((await ash.offer()).invitation.policy).toContain('"version":2');
+  });
+
+  it('closes a finished study that is idle, and opens it again for its office', async () => {
+    const { server, members, submit, serving, signal } = await founded();
+    const study = await submit({}, adapterOf(2));
+    await joinAll(members);
+    vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true });
+    onTestFinished(() => void vi.useRealTimers());
+    await vi.waitFor(() => {
+      vi.setSystemTime(Date.now() + 120_000);
+      serving.consortium.tick();
+      expect(serving.consortium.studies).toHaveLength(1);
+    });
+    const link = await openOfficeLink(study, { server, policy }, connectByLoopback, signal);
+    onTestFinished(link.close);
+    expect((await link.adapterOf(1)).get('a')?.values[0]).toEqual(near(3));
   });
 
   it('starts although the state of one further study is damaged', async () => {

@@ -53,8 +53,8 @@ export class ConsortiumServer {
   /** @throws Failure if the first study cannot be opened. A further study that cannot is logged, and tried again on each connection. */
   static async open(options: ConsortiumOptions): Promise<ConsortiumServer> {
     const records = new DeskRecords(options.state);
-    const hosting = { ...options, onCard: records.keepCard };
-    const server = new ConsortiumServer(options, records, await OpenStudy.open(options.files, options.state, hosting));
+    const first = await OpenStudy.open(options.files, options.state, { ...options, onCard: records.keepCard });
+    const server = new ConsortiumServer(options, records, first);
     for (const hash of server.#unfinished()) await server.#study(hash).catch(() => {});
     return server;
   }

@@ -40,12 +40,15 @@ function readJson<Content>(path: string, schema: z.ZodType<Content>, otherwise: 
 export class DeskRecords {
   readonly #file: string;
   readonly #inTurn = createSerialQueue();
-  #kept: Kept;
+  #loaded: Kept | null = null;
 
-  /** @throws Failure run-invalid. */
   constructor(state: string) {
     this.#file = join(state, 'consortium.json');
-    this.#kept = readJson(this.#file, keptSchema, { schema: 1, cards: [], revocations: [], policy: null });
+  }
+
+  /** The file is read on first use, when the server holds the folder's lock. @throws Failure run-invalid. */
+  get #kept(): Kept {
+    return (this.#loaded ??= readJson(this.#file, keptSchema, { schema: 1, cards: [], revocations: [], policy: null }));
   }
 
   get directory(): Directory {
@@ -95,7 +98,7 @@ export class DeskRecords {
       if (changed === null) return;
       const kept = { ...this.#kept, ...changed };
       await writeFileAtomically(this.#file, JSON.stringify(kept), 0o600);
-      this.#kept = kept;
+      this.#loaded = kept;
     });
   }
 }

@@ -5,7 +5,6 @@ import type { Failure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { sentence } from '../../common/i18n/message.ts';
-import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import type { KnownMember } from '../../common/schemas/study/known-members.ts';
 import {
@@ -47,12 +46,12 @@ function changesOf(
     return others.length > 0 || member.isRevoked === true || key?.identity?.key !== member.identity;
   };
   const inGroup = [...new Set([...group.named, ...presented.keys()])];
-  const inStudy = new Set([...everyoneIn(terms), ...inGroup]);
   const nameOf = (hospital: string): string => hospitalNameIn(terms, hospital);
   const changes = {
     added: inGroup.filter((hospital) => hospital !== own && !knownAs.has(hospital)).map(nameOf),
     changed: [...presented].flatMap(([hospital, sent]) => (isChanged(hospital, sent) ? nameOf(hospital) : [])),
-    missing: known.filter(({ hospital }) => !inStudy.has(hospital)).map(({ name }) => name),
+    // A trainer that the terms now list as a validator is missing from the sums too.
+    missing: known.filter(({ hospital }) => !inGroup.includes(hospital)).map(({ name }) => name),
   };
   return Object.values(changes).some(({ length }) => length > 0) ? changes : null;
 }

@@ -3,7 +3,7 @@
 import { expectDefined } from '../../../common/base/expect.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { hospitalNameIn } from '../../../common/i18n/hospital-names.ts';
-import { everyoneIn } from '../../../common/schemas/study/count-terms.ts';
+import { keyGroupOf } from '../../../common/schemas/study/members.ts';
 import { identityCode } from '../../../common/schemas/study/key-code.ts';
 import type {
   ConsortiumId,
@@ -68,13 +68,12 @@ function withStudy(book: MemberBook, checked: CheckedInvitation, movedServer: st
   });
 }
 
-/** A confirmed code replaces what was known about the hospitals that it covers, and drops those that the study does not have. */
+/** A confirmed code replaces what was known about the hospitals that it covers, and drops those that its sums do not have. */
 function withConfirmed(before: Consortium, { invitation }: CheckedInvitation, members: Confirmed, atMs: number) {
-  const { terms, hospital: own } = invitation;
+  const { terms, hospital: own, validates } = invitation;
+  const named = keyGroupOf(terms, own, validates)?.named ?? [];
   const byHospital = Map.groupBy(members, ({ hospital }) => hospital);
-  const absent = before.known.filter(
-    ({ hospital }) => everyoneIn(terms).includes(hospital) && !byHospital.has(hospital),
-  );
+  const absent = before.known.filter(({ hospital }) => named.includes(hospital) && !byHospital.has(hospital));
   const confirmed = [...byHospital].flatMap(([hospital, presented]) => {
     const { identity } = expectDefined(presented[0], 'identity');
     // If a name had several identities, the code does not say which one is current.
