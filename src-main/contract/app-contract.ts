@@ -51,6 +51,7 @@ import {
   tryingCalls,
 } from '../../src-enclave/common/schemas/results/tried-models.ts';
 import { formReviewCalls } from '../../src-enclave/common/ipc/form-review-calls.ts';
+import { consortiumCalls } from './consortium-calls.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
 import { menuActions } from './menu.ts';
 import { proxyLoginSchema, settingsChangeSchema, settingsViewSchema } from './settings.ts';
@@ -278,6 +279,7 @@ export const appContract = {
     changed: notify(z.array(modelSummarySchema)),
   },
   studies: studyCalls,
+  consortia: consortiumCalls,
   office: officeCalls,
   data: {
     list: invoke(z.void(), z.array(datasetSchema)),

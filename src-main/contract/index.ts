@@ -211,7 +211,14 @@ export {
 export { reasonText, refusalsOf, whyRefused } from '../../src-enclave/common/options/combinations/refusals.ts';
 export type { Choices } from '../../src-enclave/common/options/combinations/settings.ts';
 export { confirmationCode } from '../../src-enclave/common/schemas/study/key-code.ts';
-export { issuedKeysCaution, membersSentences } from '../../src-enclave/common/schemas/study/members.ts';
+export {
+  areVerified,
+  issuedKeysCaution,
+  membersSentences,
+  onlyLacksMembers,
+} from '../../src-enclave/common/schemas/study/members.ts';
+export type { ConsortiumView } from '../../src-enclave/common/schemas/study/known-members.ts';
+export type { Consortia, ServerCheck } from './consortium-calls.ts';
 export * from '../../src-enclave/common/schemas/study/training-hours.ts';
 export { belongsTo, padUseOf, padWantedCode, type PadUse } from '../../src-enclave/common/schemas/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/common/schemas/study/like-topics.ts';

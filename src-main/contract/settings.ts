@@ -60,6 +60,8 @@ export const settingsSchema = z.object({
   /** What closing the window does during a run: ask the user, or apply the remembered choice. */
   onCloseDuringRun: z.enum(['ask', 'background', 'pause']).default('ask'),
   startsAtLogin: z.boolean().default(false),
+  /** True if the app asks the servers of this hospital's consortia for offers every hour. */
+  checksForStudies: z.boolean().default(false),
 });
 export type Settings = z.infer<typeof settingsSchema>;
 
@@ -73,6 +75,7 @@ export const settingsChangeSchema = z.strictObject({
   updateSource: settingsSchema.shape.updateSource.unwrap().optional(),
   onCloseDuringRun: settingsSchema.shape.onCloseDuringRun.unwrap().optional(),
   startsAtLogin: settingsSchema.shape.startsAtLogin.unwrap().optional(),
+  checksForStudies: settingsSchema.shape.checksForStudies.unwrap().optional(),
 });
 export type SettingsChange = z.infer<typeof settingsChangeSchema>;
 

@@ -112,10 +112,15 @@ export const officeCalls = {
   open: invoke(z.object({ ticket }), officeRecordSchema),
   /** Previews the terms that the form would produce, without writing anything. */
   draft: withLongInput(invoke(studyFormSchema, studyDraftSchema)),
-  /** Creates the study and its files, and starts its server if the form asks for that. Without a keystore, a real study needs `passphrase`. */
+  /**
+   * Creates the study and its files, and starts its server if the form asks for that. Without a keystore, a real study needs `passphrase`.
+   * A further study of a consortium keeps the earlier one's key, which must be unlocked, and is submitted in the background.
+   */
   make: withLongInput(
     invoke(studyFormSchema.extend({ passphrase: z.string().max(1024).optional() }), officeRecordSchema),
   ),
+  /** Submits a further study to its consortium's server again, with new offers. The record's `offering` holds a failure. */
+  offer: invoke(office, officeRecordSchema),
   /** Sets whether this computer runs the study's server. If so, the server runs whenever the app is open. */
   serve: invoke(office.extend({ isOn: z.boolean() }), z.void()),
   /** Copies one file to be sent, all such files or the results to a folder that the user chooses. Returns null if the user cancels. */

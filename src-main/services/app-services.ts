@@ -34,6 +34,7 @@ import { proxyWithLogin } from './proxy-login.ts';
 import { RunActivity } from './run-activity.ts';
 import { SettingsStore } from './settings-store.ts';
 import type { Shell } from './shell.ts';
+import { OfferChecks } from './studies/offer-checks.ts';
 import { OfficeRuns } from './studies/office-runs.ts';
 import { StudyRuns } from './studies/study-runs.ts';
 import { Tickets } from './tickets.ts';
@@ -152,6 +153,9 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     await door?.admitModel(study.terms.model.name);
     return study;
   };
+  const notifyInBackground: Shell['notify'] = (what) => {
+    if (settings.settings.notifications && shell.isFocused?.() !== true) shell.notify(what);
+  };
   const studies = new StudyRuns({
     shell,
     dataRoot,
@@ -166,9 +170,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     onChanged: (view) => emit('studies.changed', view),
     onRemoved: (id) => emit('studies.removed', { id }),
     onActivity: (kind, object, outcome, code) => activity.add(kind, object, outcome, code),
-    onNeedsAttention: (what) => {
-      if (settings.settings.notifications && shell.isFocused?.() !== true) shell.notify(what);
-    },
+    onNeedsAttention: notifyInBackground,
     onConnect: (host) => egress.connected('handshake', host),
     sentBefore: async () => {
       const earlier = await supervisor.client.audit.egress();
@@ -181,6 +183,22 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     onOutput: bounded('study-output', 'line'),
     describe: (error) => describe(error, 'studies.run'),
   });
+
+  const offers = new OfferChecks({
+    shell,
+    enclave: supervisor.client,
+    onSaved: async (ids) => await studies.addOffered(ids),
+    onOffered: (id) => {
+      emit('consortia.offered', { id });
+      notifyInBackground('study-offered');
+    },
+    onChanged: () => emit('consortia.changed', {}),
+    onConnect: (host) => egress.connected('handshake', host),
+    onTraffic: (host, use, up, down) => egress.sealed(use ?? 'handshake', host, up, down),
+    onOutput: bounded('offers-output', 'line'),
+    describe: (error) => describe(error, 'consortia.check'),
+  });
+  settings.listen((answer) => offers.setHourly(answer.settings.checksForStudies));
 
   const offices = new OfficeRuns({
     shell,
@@ -200,9 +218,8 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     const isFailed = kind === 'run-failed';
     const cause = isFailed && summary.failure !== null ? causeOf(summary.failure) : '';
     activity.add(kind, summary.id, isFailed ? 'failed' : 'done', cause);
-    if (!settings.settings.notifications || shell.isFocused?.() === true) return;
-    if (kind === 'run-finished') shell.notify('run-finished');
-    if (isFailed) shell.notify('run-needs-attention');
+    if (kind === 'run-finished') notifyInBackground('run-finished');
+    if (isFailed) notifyInBackground('run-needs-attention');
   };
   listenToAll(
     enclaveContract,
@@ -218,7 +235,9 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
       'shielding.unwanted': ({ request }) => void accelerators.stop(request),
       'vault.changed': (state) => {
         emit('vault.changed', state);
-        if (state.state === 'open') studies.vaultOpened();
+        if (state.state !== 'open') return;
+        studies.vaultOpened();
+        offers.checkIfHourly();
       },
       'datasets.changed': (change) => emit('datasets.changed', change),
       'imports.changed': (view) => emit('imports.changed', view),
@@ -257,6 +276,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     jobs,
     predictions,
     studies,
+    offers,
     offices,
     updates,
     isEnclaveBusy: () =>
@@ -268,6 +288,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
   const dispatch = createDispatch(appContract, handlers, describe);
   activity.add('app-started', productVersion());
   void supervisor.start();
+  offers.setHourly(settings.settings.checksForStudies);
 
   return {
     dispatch,
@@ -285,7 +306,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     dispose: async () => {
       jobs.stop();
       updates?.dispose();
-      await Promise.all([studies.dispose(), offices.dispose()]);
+      await Promise.all([studies.dispose(), offers.dispose(), offices.dispose()]);
       await supervisor.end();
       await accelerators.stopAll();
       await jobs.settled();

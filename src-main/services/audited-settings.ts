@@ -15,6 +15,7 @@ const isAudited: Readonly<Record<keyof Settings, boolean>> = {
   notifications: false,
   onCloseDuringRun: false,
   startsAtLogin: true,
+  checksForStudies: true,
   hubMirror: true,
   updateSource: true,
   proxyWithLogin: true,

@@ -25,6 +25,7 @@ import type { SettingsStore } from './settings-store.ts';
 import type { Shell } from './shell.ts';
 import type { AppUpdates } from './updates/app-updates.ts';
 import { openWithPads } from './studies/delivered-study.ts';
+import type { OfferChecks } from './studies/offer-checks.ts';
 import type { OfficeRuns } from './studies/office-runs.ts';
 import type { StudyRuns } from './studies/study-runs.ts';
 import type { Tickets } from './tickets.ts';
@@ -40,6 +41,7 @@ export type Parts = {
   readonly jobs: ModelJobs;
   readonly predictions: Predictions;
   readonly studies: StudyRuns;
+  readonly offers: OfferChecks;
   readonly offices: OfficeRuns;
   /** Null if the shell cannot update the app. */
   readonly updates: AppUpdates | null;
@@ -300,7 +302,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       remove: ({ id }) => studies.remove(id),
       checkServer: ({ id }) => studies.checkServer(id),
       closeGate: async () => {
-        await Promise.all([studies.closeGate(), offices.closeGate()]);
+        await Promise.all([studies.closeGate(), parts.offers.closeGate(), offices.closeGate()]);
       },
       ask: ({ id, ...asks }) => studies.ask(id, asks, (answer) => emit('studies.answering', { id, answer })),
       compare: ({ id }) => studies.compare(id),
@@ -324,6 +326,15 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
           inSaveFolder((folder) => enclave.studies.saveEvidence({ id, folder })),
         ),
     },
+    consortia: {
+      get: () => parts.offers.get(),
+      check: () => parts.offers.check(),
+      forgetMember: async (asked) => {
+        await enclave.consortia.forgetMember(asked);
+        emit('consortia.changed', {});
+      },
+      replaceIdentity: ({ consortium }) => parts.offers.replaceIdentity(consortium),
+    },
     office: {
       ...offices.padCalls,
       ...offices.passphraseCalls,
@@ -337,6 +348,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       },
       draft: (form) => offices.draft(form),
       make: (form) => offices.make(form),
+      offer: ({ id }) => offices.offer(id),
       serve: ({ id, isOn }) => offices.serve(id, isOn),
       save: ({ id, what }) => inSaveFolder((folder) => offices.save(id, what, folder)),
       takePart: async ({ id, hospital }) =>

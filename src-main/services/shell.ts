@@ -47,7 +47,7 @@ export type Shell = {
   /** Returns true if the app's window has focus, which makes a system notification redundant. Absent if the shell cannot tell. */
   readonly isFocused?: () => boolean;
   /** Shows one of two fixed system notifications, which contain no user content. */
-  readonly notify: (what: 'run-finished' | 'run-needs-attention') => void;
+  readonly notify: (what: 'run-finished' | 'run-needs-attention' | 'study-offered') => void;
   /** Adds the app to the user's login items, or removes it. Absent in the browser shell, which does not offer the setting. */
   readonly setStartAtLogin?: (isOn: boolean) => Promise<void>;
   /** Installs updates. Null if the shell is updated by other means. */

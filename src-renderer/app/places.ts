@@ -4,7 +4,7 @@
 import { create } from 'zustand';
 import { importPages, type ImportPage, type PaperSubject } from '../../src-main/contract/index.ts';
 
-export const trustTabs = ['server', 'computer', 'left', 'pad', 'checkup'] as const;
+export const trustTabs = ['server', 'hospitals', 'computer', 'left', 'pad', 'checkup'] as const;
 export const studyTabs = ['progress', 'ask', 'terms', 'hospitals', 'leave'] as const;
 /** `review` is the tab of the letters, with only those that need a review. */
 const datasetTabs = ['letters', 'review', 'mistakes', 'agreement', 'models', 'details'] as const;
@@ -29,10 +29,15 @@ export type Place =
   | { readonly kind: 'withdraw'; readonly dataset: string | null }
   | { readonly kind: 'studies' }
   | { readonly kind: 'study'; readonly id: string; readonly tab: StudyTab | null }
-  /** `from` names the dataset, run or earlier study that prefills the form. */
+  /** `from` names the dataset, run or earlier study that prefills the form. `after` supplies only its consortium. */
   | {
       readonly kind: 'new-study';
-      readonly from: { readonly dataset: string } | { readonly run: string } | { readonly study: string } | null;
+      readonly from:
+        | { readonly dataset: string }
+        | { readonly run: string }
+        | { readonly study: string }
+        | { readonly after: string }
+        | null;
     }
   | { readonly kind: 'paper'; readonly subject: PaperSubject }
   /** `isLive` keeps the live view on screen after the run has finished, instead of its result. */
@@ -87,17 +92,10 @@ export function parsePlace(hash: string): Place {
     case 'studies':
       return second === '' ? { kind: 'studies' } : { kind: 'study', id: second, tab: oneOf(studyTabs, third) };
     case 'new-study':
-      return {
-        kind: first,
-        from:
-          third === undefined
-            ? null
-            : second === 'run'
-              ? { run: third }
-              : second === 'study'
-                ? { study: third }
-                : { dataset: third },
-      };
+      if (third === undefined) return { kind: first, from: null };
+      if (second === 'run') return { kind: first, from: { run: third } };
+      if (second === 'after') return { kind: first, from: { after: third } };
+      return { kind: first, from: second === 'study' ? { study: third } : { dataset: third } };
     case 'comparison':
       return second === '' ? { kind: 'home' } : { kind: first, id: second };
     case 'runs':

@@ -14,8 +14,11 @@ export type StudyRoles = {
   readonly office: OfficeRecord | null;
 };
 
-const isOfficeOf = (office: OfficeRecord, { officeKey, terms }: StudyView): boolean =>
-  office.study?.officeKey === officeKey && office.study.study === terms.id;
+/** Two studies of a consortium have the same key, and may have the same title. */
+export const isOfficeOf = (office: OfficeRecord, { officeKey, terms }: StudyView): boolean =>
+  office.study?.officeKey === officeKey &&
+  office.study.study === terms.id &&
+  office.study.terms.consortium?.nonce === terms.consortium?.nonce;
 
 export function rolesOfHospital(study: StudyView, offices: readonly OfficeRecord[] | null): StudyRoles {
   const office = offices?.find((one) => isOfficeOf(one, study)) ?? null;

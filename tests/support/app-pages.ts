@@ -94,7 +94,14 @@ export async function openScenario(
     await target.click();
     const chosenFilePage = page.getByRole('button', { name: 'Full import…' });
     const letter = page.getByRole('document', { name: 'Redacted text' });
-    await page.getByRole('dialog').or(tab).or(chosenFilePage).or(letter).first().waitFor();
+    await page
+      .getByRole('dialog')
+      .or(page.getByRole('alertdialog'))
+      .or(tab)
+      .or(chosenFilePage)
+      .or(letter)
+      .first()
+      .waitFor();
     await double.services.dispatch('settings.change', { language });
     if (language !== 'system' && language !== 'en')
       await page.locator('html:not([lang="en"])').waitFor({ state: 'attached' });

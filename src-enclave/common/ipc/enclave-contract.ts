@@ -76,6 +76,7 @@ import {
 import { epsilonSchema, privacySpendSchema } from '../schemas/dp/dp-plan.ts';
 import { exportedAs } from '../schemas/results/export-formats.ts';
 import { comparisonCalls } from './comparison-calls.ts';
+import { enclaveConsortiumCalls } from './consortium-calls.ts';
 import { runCalls } from './run-calls.ts';
 import { loadedListSchema } from '../schemas/datasets/data-view.ts';
 import { memberQuestionSchema } from '../schemas/study/known-members.ts';
@@ -204,6 +205,7 @@ export const enclaveContract = {
     exportAdapter: invoke(z.object({ id: studyIdSchema, folder: path, ...exportedAs }), savedSchema),
     saveEvidence: invoke(z.object({ id: studyIdSchema, folder: path }), savedSchema),
   },
+  consortia: enclaveConsortiumCalls,
   data: {
     list: invoke(z.void(), z.array(datasetSchema)),
   },

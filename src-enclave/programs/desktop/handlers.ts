@@ -25,6 +25,7 @@ import type { RunExports } from './runs/run-exports.ts';
 import type { RunManager } from './runs/run-manager.ts';
 import { sampleDatasets } from './sample-dataset.ts';
 import type { Shielding } from './shielding.ts';
+import { consortiumHandlers } from './studies/consortium-service.ts';
 import type { StudyService } from './studies/study-service.ts';
 
 type EnclaveParts = {
@@ -118,6 +119,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
         return { html: pageOfStudy(source, asked, Date.now()) };
       },
     },
+    consortia: consortiumHandlers(dataRoot, hospital.vault, () => Date.now()),
     data: { list: sampleDatasets },
     ...hospital.handlers,
     shielding: shielding.handlers,

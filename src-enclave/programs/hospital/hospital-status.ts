@@ -54,6 +54,8 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms,
       return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} Cloister will reconnect automatically, and no progress is lost.`;
     case 'members-code':
       return `${hospital} is waiting for its user to confirm the members’ code.`;
+    case 'members-awaited':
+      return `${hospital} is waiting for these known hospitals to join: ${cause.hospitals.join(', ')}.`;
     case 'office-pause':
       return `${accountMessages.en.paused} ${accountMessages.en.pausedNext}`;
     case 'too-few':

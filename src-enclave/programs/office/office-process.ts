@@ -28,7 +28,10 @@ import {
   expectUsable,
   impliedPolicy,
   readOfficeFolder,
+  unlocked,
   writeFilesToSend,
+  writeForOperator,
+  type OfficeFolder,
 } from '../../federation/server/office-folder.ts';
 import { protectOfficeKey, unlockOfficeKey } from '../../federation/server/office-key.ts';
 import { listeningAddress, serveStudy, type Serving } from '../../federation/server/serve-study.ts';
@@ -36,6 +39,7 @@ import { logLevels } from '../../federation/server/server-log.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
 import { padSizesOf } from '../../ml/recipe/pad-need.ts';
 import { createOffice, createStudy } from '../../workflows/studies/create-study.ts';
+import { furtherChoices, serverOfConsortium } from '../../workflows/studies/further-study.ts';
 import { issuePadFolders, moveServerPads } from '../../workflows/studies/office-pads.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
 import { planForm } from './plan-form.ts';
@@ -62,20 +66,35 @@ async function wrappingOf(isSimulated: boolean, passphrase: string | null): Prom
   throw failureFor('office-locked', 'officeKeyNeedsPassphrase');
 }
 
-async function make({ form, folder, storeRoot, runsRoot, passphrase }: Work<'make'>): Promise<StudyDraft> {
+/** Opens the study whose consortium the new one joins. A draft signs nothing, so it leaves the key locked. */
+async function earlierStudy({ earlier, folder }: Work<'make'>): Promise<OfficeFolder | null> {
+  if (earlier === undefined) return null;
+  const stored = readOfficeFolder(earlier.folder);
+  return folder === null ? stored : await unlocked(stored, earlier.passphrase);
+}
+
+async function make(asked: Work<'make'>): Promise<StudyDraft> {
+  const { form, folder, storeRoot, runsRoot, passphrase } = asked;
   const [problem] = problemsOfForm(form);
   if (problem !== undefined) return { problem };
-  const server = form.server.trim();
+  const earlier = await earlierStudy(asked);
   // Check the port now, because the address is written into the invitations.
-  if (form.serving === 'here' && !(await canListen(server)))
+  if (earlier === null && form.serving === 'here' && !(await canListen(form.server.trim())))
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
-  const { choices, like } = await planForm(form, { cores, storeRoot, runsRoot });
-  const policy = impliedPolicy(choices) ?? form.policy ?? '';
+  const { choices: planned, like } = await planForm(form, { cores, storeRoot, runsRoot });
+  const choices = earlier ? furtherChoices(planned, earlier, true) : planned;
+  const { server, policy } = earlier
+    ? serverOfConsortium(earlier, form.serving === 'attested' ? form.policy : null)
+    : { server: form.server.trim(), policy: impliedPolicy(choices) ?? form.policy ?? '' };
   expectUsable(choices, server, policy);
   const create = async (path: string): Promise<StudyTerms> => {
     const chooseWrapping = async (): Promise<Wrapping | null> => await wrappingOf(choices.isSimulated, passphrase);
     const made = await createOffice(path, choices, { chooseWrapping });
-    await writeFilesToSend(made.folder, { server, policy, days: invitedDays }).catch(async (error: unknown) => {
+    // The submission of a further study writes files for those hospitals that get no offer.
+    const written = earlier
+      ? writeForOperator(made.folder, server, policy)
+      : writeFilesToSend(made.folder, { server, policy, days: invitedDays });
+    await written.catch(async (error: unknown) => {
       await rm(path, { recursive: true, force: true });
       throw error;
     });

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { cp, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
-import { asFailure, failureFromRecord, type Failure } from '../../../src-enclave/common/base/failure.ts';
+import { asFailure, cancellation, failureFromRecord, type Failure } from '../../../src-enclave/common/base/failure.ts';
 import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import { startHospital, type HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
 import type { SealedClass } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
@@ -31,6 +31,7 @@ import { invitedHospital, readNames, writeNames } from './added-hospitals.ts';
 import { padCalls, type PadCalls } from './office-pads.ts';
 import { passphraseCalls, type PassphraseCalls } from './office-passphrase.ts';
 import { OfficeServer } from './office-server.ts';
+import { hostOf } from './shared-servers.ts';
 
 type OfficeRunsOptions = {
   readonly shell: Pick<Shell, 'fork' | 'proxyOf' | 'chooseSaveFolder'>;
@@ -65,12 +66,14 @@ export class OfficeRuns {
   readonly #unwatch: () => void;
   #loaded: Promise<void>;
   #isOver = false;
+  /** Counts the times that the user has disconnected, so that work which began earlier opens no connection. */
+  #disconnections = 0;
 
   constructor(options: OfficeRunsOptions) {
     this.#options = options;
     const find = async (id: string): Promise<Office> => await this.#find(id);
     this.padCalls = padCalls(options, find);
-    this.passphraseCalls = passphraseCalls(options, find, async (office) => await this.#restart(office));
+    this.passphraseCalls = passphraseCalls(options, find, async (office) => await this.#restartWithKey(office));
     this.#loaded = this.#load();
     // `cloister study` also adds studies to this list, so it is watched for changes.
     this.#unwatch = watchOffices(options.dataRoot, () => {
@@ -92,7 +95,9 @@ export class OfficeRuns {
   async draft(form: StudyForm, folder: string | null = null, passphrase: string | null = null): Promise<StudyDraft> {
     const { shell, dataRoot, onOutput } = this.#options;
     const { models: storeRoot, runs: runsRoot } = dataFolders(dataRoot);
-    const work = { kind: 'make', form, folder, storeRoot, runsRoot, passphrase } as const;
+    const after = form.after === undefined ? undefined : await this.#find(form.after);
+    const earlier = after && { folder: after.folder, passphrase: after.passphrase };
+    const work = { kind: 'make', form, folder, storeRoot, runsRoot, passphrase, earlier } as const;
     const done = await runOfficeWork(work, shell.fork, onOutput);
     if (done.kind !== 'made') throw new TypeError('the office process returned no study draft');
     return done.draft;
@@ -105,18 +110,35 @@ export class OfficeRuns {
     const made = await this.draft(form, folder, passphrase ?? null);
     if ('problem' in made) throw failureFor('option-invalid', 'studyFormInvalid', { problem: made.problem.code });
     const office = this.#add(folder);
+    if (form.after !== undefined) {
+      office.passphrase = (await this.#find(form.after)).passphrase;
+      await this.open(folder);
+      void this.#submit(office);
+      return office.record;
+    }
     if (passphrase !== undefined) office.passphrase = [passphrase];
     if (form.serving === 'here') await office.server.setWanted(true);
     return await this.open(folder);
   }
 
-  async serve(id: string, isOn: boolean): Promise<void> {
+  /** Submits a further study again, with new offers. A failure is reported in the record. */
+  async offer(id: string): Promise<OfficeRecord> {
     const office = await this.#find(id);
-    if (isOn && office.record.study?.canServe !== true) throw failureFor('option-invalid', 'serverNeedsOperator');
-    await office.server.setWanted(isOn);
-    if (!isOn || office.record.state === 'over') return;
-    // The office process is restarted so that it connects now rather than at its next retry.
-    await this.#restart(office);
+    if (office.record.offering?.failure !== null) await this.#submit(office);
+    return office.record;
+  }
+
+  /** Starts or stops the server of a study, or the server that it shares with others of its consortium. */
+  async serve(id: string, isOn: boolean): Promise<void> {
+    const host = this.#hostOf(await this.#find(id));
+    if (isOn && host.record.study?.canServe !== true) throw failureFor('option-invalid', 'serverNeedsOperator');
+    await host.server.setWanted(isOn);
+    if (!isOn) return;
+    // The office processes are restarted so that they connect now rather than at their next retry.
+    const served = [...this.#offices.values()].filter(
+      (one) => this.#hostOf(one) === host && one.record.state !== 'over',
+    );
+    await Promise.all(served.map(async (one) => await this.#restart(one)));
   }
 
   /**
@@ -184,6 +206,7 @@ export class OfficeRuns {
     await forgetOffice(this.#options.dataRoot, office.folder);
     this.#offices.delete(id);
     this.#options.onRemoved(id);
+    this.#showSharedServers();
   }
 
   async listRemoved(): Promise<Pick<OfficeRecord, 'id' | 'folderName'>[]> {
@@ -245,8 +268,9 @@ export class OfficeRuns {
   }
 
   async closeGate(): Promise<void> {
+    this.#disconnections++;
     const open = [...this.#offices.values()].filter(
-      ({ process, record }) => process !== null || record.serving !== null,
+      ({ process, record }) => process !== null || (record.serving !== null && record.servedBy === undefined),
     );
     for (const { process } of open) process?.cut();
     await Promise.all(open.flatMap((office) => [this.#stop(office), office.server.stop()]));
@@ -270,8 +294,48 @@ export class OfficeRuns {
   async #begin(office: Office): Promise<void> {
     const [files, names] = await Promise.all([filesIn(office.folder), readNames(office.folder)]);
     this.#change(office, { files, names: { ...names, ...office.record.names } });
-    if (!this.#isOver) await office.server.resume();
+    if (!this.#isOver) await this.#hostOf(office).server.resume();
     if (!this.#isOver && office.process === null && this.#offices.has(office.record.id)) this.#start(office);
+  }
+
+  /** Returns the office that owns this one's server, which is the same office unless its study was submitted. */
+  #hostOf(office: Office): Office {
+    return hostOf(office, this.#offices.values()) ?? office;
+  }
+
+  /** Gives each submitted study the state of the server that it shares. */
+  #showSharedServers(): void {
+    for (const office of this.#offices.values()) {
+      const { record } = office;
+      if (record.study?.terms.consortium?.isSubmitted !== true) continue;
+      const { id: servedBy, serving = null } = hostOf(office, this.#offices.values())?.record ?? {};
+      if (servedBy !== record.servedBy || serving !== record.serving) this.#change(office, { servedBy, serving });
+    }
+  }
+
+  /** Submits a study to its consortium's server, and then follows it. It never throws; a failure appears in the record. */
+  async #submit(office: Office): Promise<void> {
+    const disconnections = this.#disconnections;
+    const isWanted = (): boolean =>
+      !this.#isOver && disconnections === this.#disconnections && this.#offices.has(office.record.id);
+    this.#change(office, { offering: { failure: null } });
+    try {
+      const host = this.#hostOf(office);
+      if (host.server.hasRunHere) await host.server.setWanted(true);
+      await this.#stop(office);
+      if (!isWanted()) throw cancellation();
+      this.#change(office, { state: 'connecting', failure: null });
+      const running = this.#run(office, { kind: 'offer', days: invitedDays, byFile: [] }, () => {});
+      office.process = running;
+      await running.ended.finally(() => {
+        if (office.process === running) office.process = null;
+      });
+      if (running.wasStopped) throw cancellation();
+      this.#change(office, { offering: undefined, files: await filesIn(office.folder) });
+    } catch (error) {
+      this.#change(office, { offering: { failure: this.#options.describe(error) } });
+    }
+    if (isWanted() && office.process === null) this.#start(office);
   }
 
   #add(folder: string): Office {
@@ -305,7 +369,21 @@ export class OfficeRuns {
     throw failureFor('study-invalid', 'officeStudyGone');
   }
 
+  /** The studies of a consortium have copies of one key, so a passphrase is also tried on those that are still locked. */
+  async #restartWithKey(office: Office): Promise<void> {
+    const locked = [...this.#offices.values()].filter(
+      ({ record: { study, failure } }) =>
+        study?.officeKey === office.record.study?.officeKey && failure?.code === 'office-locked',
+    );
+    for (const one of new Set([office, ...locked])) {
+      one.passphrase = office.passphrase;
+      await this.#restart(one);
+    }
+  }
+
+  /** A submission in progress is left alone, because it starts the office process when it ends. */
   async #restart(office: Office): Promise<void> {
+    if (office.record.offering?.failure === null) return;
     await this.#stop(office);
     this.#start(office);
   }
@@ -368,6 +446,9 @@ export class OfficeRuns {
           names: { ...office.record.names, ...news.study.terms.names },
         });
       case 'view':
+        // The command line may have submitted the study, and written its files, since the folder was read.
+        if (office.record.study?.terms.consortium?.isSubmitted)
+          void filesIn(office.folder).then((files) => this.#change(office, { files }));
         return this.#change(office, { view: news.view, state: 'connected', failure: null });
       case 'offline':
         for (const { reject } of office.asked.splice(0)) reject(unreachable());
@@ -382,6 +463,7 @@ export class OfficeRuns {
       case 'saved':
       case 'reported':
       case 'invited':
+      case 'offered':
     }
   }
 
@@ -399,6 +481,7 @@ export class OfficeRuns {
     const isSame = change.state === undefined || change.state === record.state;
     office.record = { ...record, ...change, sinceMs: isSame ? record.sinceMs : Date.now() };
     if (this.#offices.get(record.id) === office) this.#options.onChanged(office.record);
+    if ('serving' in change || 'study' in change) this.#showSharedServers();
   }
 
   /** Waits until the office process has read the study's folder or has exited. */

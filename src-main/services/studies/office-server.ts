@@ -8,6 +8,7 @@ import { writeFileAtomically } from '../../../src-enclave/common/base/atomic-fil
 import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import type { OfficeProcess } from '../../../src-enclave/workflows/host/office-host.ts';
 import type { FailureRecord } from '../../../src-enclave/common/schemas/results/run-record.ts';
+import { officeFolders } from '../../../src-enclave/common/schemas/study/office-work.ts';
 import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
 
 type OfficeServerOptions = {
@@ -27,6 +28,11 @@ export class OfficeServer {
   constructor(options: OfficeServerOptions) {
     this.#options = options;
     this.#mark = join(options.folder, 'served-by-the-app');
+  }
+
+  /** True if the study's server has run on this computer, and so has its state here. */
+  get hasRunHere(): boolean {
+    return existsSync(join(this.#options.folder, officeFolders.server));
   }
 
   async setWanted(isWanted: boolean): Promise<void> {

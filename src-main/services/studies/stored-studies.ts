@@ -1,5 +1,5 @@
-// Reads the studies from their folders, and keeps those up to date that `cloister join` changes while the app is open. The main process
-// looks only at file sizes, times and locks; the enclave reads the contents.
+// Reads the studies from their folders, and keeps those up to date that `cloister join` or `offers` changes while the app is open. The main
+// process looks only at file sizes, times and locks; the enclave reads the contents.
 
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -84,13 +84,14 @@ export class StoredStudies {
   #watchLater(): void {
     // A failed refresh leaves the stamp unchanged, so the next one repeats it.
     const refresh = async (): Promise<void> => {
-      for (const id of await this.#folders()) await this.#refresh(id).catch(() => {});
+      for (const id of await this.#folders()) await this.refresh(id).catch(() => {});
       this.#watchLater();
     };
     if (!this.#isClosed) this.#watch = setTimeout(() => void refresh(), watchMs).unref();
   }
 
-  async #refresh(id: string): Promise<void> {
+  /** Reads a study again if another process has changed its folder. */
+  async refresh(id: string): Promise<void> {
     const known = this.all.get(id);
     const [over, before] = [known?.over, known?.record];
     if (known?.process) return;
@@ -105,11 +106,10 @@ export class StoredStudies {
     if (this.#isClosed || this.all.get(id) !== known || known?.over !== over || known?.record !== before) return;
     this.#stamps.set(id, stamp);
     // Reading the app's own study again would erase its failure, which is not stored.
-    if (
-      read === undefined ||
-      (known && read.record.agreement?.isPaused !== true && read.record.leftAtMs === before?.leftAtMs)
-    )
-      return;
+    if (read === undefined) return;
+    const { agreement, leftAtMs, invitedUntil } = read.record;
+    const isOfferedAgain = agreement === null && invitedUntil !== before?.invitedUntil;
+    if (known && agreement?.isPaused !== true && leftAtMs === before?.leftAtMs && !isOfferedAgain) return;
     const { progress, failure, isElsewhere } = read;
     const study = Object.assign(known ?? read, { record: read.record, progress, failure, isElsewhere });
     if (hasEnded) Object.assign(study, { before: read.before, bytesOut: 0, bytesIn: 0 });

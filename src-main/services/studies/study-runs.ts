@@ -107,6 +107,15 @@ export class StudyRuns {
     return viewOf(study);
   }
 
+  /** Lists the studies whose invitations have just arrived as offers. */
+  async addOffered(ids: readonly string[]): Promise<void> {
+    await this.#stored.loaded();
+    for (const id of ids) {
+      await this.#stored.refresh(id);
+      this.#options.onActivity('study-opened', this.#studies.get(id)?.record.terms.title ?? id);
+    }
+  }
+
   async agree(request: Parameters<Client<EnclaveContract>['studies']['agree']>[0]): Promise<StudyView> {
     const study = this.#find(request.id);
     const record = await this.#options.enclave.agree(request);

@@ -17,6 +17,7 @@ import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startPageOf } from '../home/start-page.ts';
+import { useOfferToasts } from '../consortium/use-consortia.ts';
 import { BackupDialogs } from '../data/backup-dialogs.tsx';
 import { RecoverySheetOffer } from '../data/recovery-sheet.tsx';
 import { Banners } from './banners.tsx';
@@ -82,6 +83,7 @@ export function AppWindow(): ReactElement {
   const isRail = useIsRail(shell === 'browser' ? zoom : 1) || place.kind === 'import';
   useMenuKeys();
   useJobToasts();
+  useOfferToasts();
   const isWelcome = place.kind === 'home' && startPage === 'welcome';
   return (
     <>

@@ -12,6 +12,7 @@ import {
   studyFormSchema,
   modeOf,
   readingOf,
+  withFormDefaults,
   type DatasetCard,
   type GovernanceRecord,
   type ModelRecord,
@@ -22,6 +23,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { hospitalNameOf, type StudyRoles } from '../../app/study-roles.ts';
 import { fittingModel } from '../new-simulation/model-fit.ts';
+import { hasConsortium } from '../office/office-status.ts';
 
 export type Known = {
   /** The ID of the run that the form is based on, or null. `plan` is that run's plan. */
@@ -101,6 +103,22 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
   };
 }
 
+/** Returns the fields that put a study on the server of an earlier one. */
+export function inConsortiumOf({ id, study }: OfficeRecord): Partial<StudyForm> {
+  if (study === null) return {};
+  const serving = study.isSimulated ? 'simulated' : study.terms.unattested ? 'unattested' : 'attested';
+  return { after: id, serving, server: study.server, policy: null };
+}
+
+/** Returns an empty form with the office, the hospitals and the server of an earlier study. */
+export function furtherForm(terms: StudyTerms, earlier: OfficeRecord, models: Known['models']): StudyForm {
+  const { office, hospitals, attestedHospitals } = optionsOfTerms(terms);
+  const model = fittingModel('classification', defaultModel('classification'), models);
+  const form = formOfOptions({ office, hospitals, attestedHospitals, model });
+  // A server that is not attested brings its defaults, as it does when the user chooses it.
+  return { ...form, ...withFormDefaults(form, inConsortiumOf(earlier), () => true) };
+}
+
 type Repetition = Pick<Known, 'offices' | 'models'> & {
   readonly studies: readonly Pick<StudyRoles, 'title'>[];
   /** The date as YYYY-MM-DD. */
@@ -122,7 +140,10 @@ function datedTitle(earlier: string, { studies, today }: Repetition): string {
   }
 }
 
-/** Returns the form from which these terms would be created again, with this computer as the study office. It does not copy the server. */
+/**
+ * Returns the form from which these terms would be created again, with this computer as the study office. The study stays on the earlier
+ * one's server if this computer was its office too, unless it needs pad books.
+ */
 export function repeatedForm(terms: StudyTerms, roles: StudyRoles, known: Repetition): StudyForm {
   const { offices, models } = known;
   // An invited hospital must not sign invitations in the name of the earlier office.
@@ -133,5 +154,6 @@ export function repeatedForm(terms: StudyTerms, roles: StudyRoles, known: Repeti
   return {
     ...formOfOptions({ ...optionsOfTerms(terms), model, office, title: datedTitle(terms.title, known) }),
     server: terms.isSimulated ? addressHere(offices) : '',
+    ...(roles.office && hasConsortium(roles.office) && terms.channel !== 'pad' && inConsortiumOf(roles.office)),
   };
 }

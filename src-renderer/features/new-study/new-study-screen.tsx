@@ -15,6 +15,7 @@ import {
   withFormDefaults,
   type FailureRecord,
   type FormProblem,
+  type OfficeRecord,
   type StudyDraft,
   type StudyForm,
   type StudyTerms,
@@ -34,12 +35,15 @@ import { useNewPassphrase } from '../data/use-new-passphrase.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { MethodCard, useCutProblem } from '../new-simulation/method-card.tsx';
 import { useModelProblem } from '../new-simulation/model-select.tsx';
+import { OfficeUnlock } from '../office/office-passphrase.tsx';
+import { hasConsortium, officeAccount } from '../office/office-status.ts';
 import { AllTerms } from '../studies/all-terms.tsx';
 import { CostCard } from '../studies/cost-card.tsx';
 import { changeDraft, datasetSource } from '../studies/joining-draft.ts';
 import { PlainTerms } from '../studies/plain-terms.tsx';
 import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
-import { firstForm, repeatedForm } from './first-form.ts';
+import { ConsortiumCard } from './consortium-card.tsx';
+import { firstForm, furtherForm, repeatedForm } from './first-form.ts';
 import { changeFormDraft, forgetFormDraft, useFormDraft } from './form-drafts.ts';
 import { AboutCard, HospitalsCard, LearnedCard, ProtectionCard, ServerCard } from './study-cards.tsx';
 import { HiddenOptionsCard } from './hidden-options-card.tsx';
@@ -60,6 +64,8 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
   const [today] = useState(() => dayOf(Date.now()));
   const studies = allStudies(joined, offices);
   const earlier = from !== null && 'study' in from ? findStudy(studies, from.study) : undefined;
+  const named = from !== null && 'after' in from ? offices.find(({ id }) => id === from.after) : earlier?.office;
+  const consortium = named && hasConsortium(named) ? named : null;
   if (run !== null && record === null && failure === null) return <Loading shapes={['lines']} />;
   const plan = record?.plan ?? null;
   const [name] = (from !== null && 'dataset' in from ? from.dataset : (plan?.data.fields['dataset'] ?? '')).split('@');
@@ -76,9 +82,11 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
     offices,
     models,
   });
+  const blank = consortium?.study ? furtherForm(consortium.study.terms, consortium, models) : first;
   return (
     <NewStudy
-      first={earlier?.terms ? repeatedForm(earlier.terms, earlier, { offices, models, studies, today }) : first}
+      first={earlier?.terms ? repeatedForm(earlier.terms, earlier, { offices, models, studies, today }) : blank}
+      consortium={consortium}
       earlier={earlier?.terms ?? null}
       dataset={card?.dataset}
       address={formatPlace({ kind: 'new-study', from })}
@@ -90,11 +98,14 @@ function NewStudy({
   first,
   dataset,
   earlier,
+  consortium,
   address,
 }: {
   readonly address: string;
   /** The terms of the study that is repeated. */
   readonly earlier: StudyTerms | null;
+  /** The study whose consortium the new one can join. */
+  readonly consortium: OfficeRecord | null;
   readonly first: StudyForm;
   readonly dataset: string | undefined;
 }): ReactElement {
@@ -108,8 +119,11 @@ function NewStudy({
   const newPassphrase = useNewPassphrase();
   const passphraseForm = useId();
   const hasKeystore = useApp(({ vault }) => vault?.isKeystoreAvailable === true);
-  const needsPassphrase = drafted?.terms.isSimulated === false && !hasKeystore;
   const form = { ...first, ...changed };
+  const isFurther = form.after !== undefined;
+  const hasNewRealKey = drafted?.terms.isSimulated === false && !isFurther;
+  const needsPassphrase = hasNewRealKey && !hasKeystore;
+  const locked = isFurther && consortium && officeAccount(consortium).cause.kind === 'locked' ? consortium : null;
   const models = useApp((state) => state.models) ?? [];
   const model = models.find(({ name }) => name === form.model) ?? null;
   const isEncoder = (named: string): boolean =>
@@ -182,13 +196,16 @@ function NewStudy({
             </Form>
           </Card>
         )}
-        {!terms.isSimulated && hasKeystore && <Note tone="info">{t('office.passphrase.inKeystore')}</Note>}
+        {hasNewRealKey && hasKeystore && <Note tone="info">{t('office.passphrase.inKeystore')}</Note>}
+        {isFurther && <Note tone="info">{t('consortia.form.submits', { server: form.server })}</Note>}
+        {locked && <OfficeUnlock id={locked.id} />}
         {failed}
         <div className="row wrap">
           <Button
             variant="primary"
             isPending={isPending}
             {...(needsPassphrase ? { type: 'submit', form: passphraseForm } : { onPress: create })}
+            blockedReason={locked ? t('consortia.form.unlockFirst') : undefined}
             autoFocus
           >
             {t('newStudy.make')}
@@ -211,7 +228,7 @@ function NewStudy({
     <Form className="page" onSubmit={() => void act(showTerms)}>
       <PageHeader
         title={t('app.places.new-study')}
-        help={t(earlier ? 'question.repeatHelp' : 'newStudy.help')}
+        help={t(earlier ? 'question.repeatHelp' : isFurther ? 'consortia.form.help' : 'newStudy.help')}
         breadcrumb={breadcrumb}
         actions={changed && <Button onPress={startAgain}>{t('newStudy.startAgain')}</Button>}
       />
@@ -239,7 +256,8 @@ function NewStudy({
           shieldingNote={<Note>{t('shielding.inStudy')}</Note>}
         />
       )}
-      <ServerCard {...fields} />
+      {consortium && <ConsortiumCard {...fields} earlier={consortium} />}
+      {!isFurther && <ServerCard {...fields} />}
       <HospitalsCard {...fields} />
       <ProtectionCard {...fields} />
       <HiddenOptionsCard {...fields} />

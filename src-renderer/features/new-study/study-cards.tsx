@@ -335,7 +335,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
   );
 }
 
-const maxPolicyBytes = 1_000_000;
+export const maxPolicyBytes = 1_000_000;
 
 export function ServerCard(props: FieldsProps): ReactElement {
   const { form, onChange, errorOf } = props;

@@ -44,6 +44,12 @@ export async function serve(id: string, isOn: boolean): Promise<void> {
   await attempt(api.office.serve({ id, isOn }));
 }
 
+export async function offerAgain(id: string): Promise<void> {
+  const record = await attempt(api.office.offer({ id }));
+  if (record !== undefined && record.offering === undefined)
+    toasts.show({ message: currentTexts().t('consortia.office.done') });
+}
+
 export async function takePart(id: string, hospital: string): Promise<void> {
   const study = await attempt(api.office.takePart({ id, hospital }));
   if (study !== undefined) showOpened(study);

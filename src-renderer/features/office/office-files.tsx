@@ -8,9 +8,11 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { Verdict } from '../../components/verdict.tsx';
 import { detailOf } from '../../app/failures.ts';
+import { isOfficeOf } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { save, serve, takePart } from './office-commands.ts';
+import { OfficeOffers } from './office-offers.tsx';
 import { OfficePads } from './office-pads.tsx';
 import { officeAccount } from './office-status.ts';
 
@@ -25,6 +27,7 @@ export function OfficeFiles({ record }: { readonly record: OfficeRecord }): Reac
   return (
     <>
       {record.study?.padSizes && record.state !== 'over' && <OfficePads record={record} key={record.id} />}
+      <OfficeOffers record={record} />
       <UnusedFiles record={record} />
     </>
   );
@@ -34,7 +37,7 @@ export function OfficeFiles({ record }: { readonly record: OfficeRecord }): Reac
 function UnusedFiles({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
   const { id, study, view, serving } = record;
-  const own = useApp(({ studies }) => studies?.find(({ officeKey }) => officeKey === study?.officeKey)?.hospital);
+  const own = useApp(({ studies }) => studies?.find((one) => isOfficeOf(record, one))?.hospital);
   const joined = new Set(view?.hospitals.flatMap(({ hospital, state }) => (state === 'invited' ? [] : [hospital])));
   // After training, only a hospital that was invited to validate the model can still join.
   const awaited = new Set(view?.hospitals.flatMap(({ hospital, isAwaited }) => (isAwaited ? [hospital] : [])));
@@ -113,12 +116,13 @@ function UnusedFiles({ record }: { readonly record: OfficeRecord }): ReactElemen
 
 export function OfficeServer({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t, format } = useTexts();
-  const { id, study, view, serving, state } = record;
+  const { id, study, view, serving, servedBy, state } = record;
+  const isShared = useApp(({ offices }) => servedBy !== undefined || offices?.some((one) => one.servedBy === id));
   if (study === null) return null;
   const policy = view?.policy ?? null;
   const isOn = serving !== null && serving.state !== 'failed';
   // Starting is not offered while another server is answering, because a second one would split the study in two.
-  const mayStart = study.canServe && (state !== 'connected' || serving !== null);
+  const mayStart = (study.canServe || servedBy !== undefined) && (state !== 'connected' || serving !== null);
   return (
     <Card
       title={t('common.server')}
@@ -132,6 +136,7 @@ export function OfficeServer({ record }: { readonly record: OfficeRecord }): Rea
     >
       <div className="stack">
         {isOn ? <p>{t('office.server.here')}</p> : null}
+        {isShared === true && <p>{t('consortia.office.sharedServer')}</p>}
         {serving?.failure == null ? null : (
           <Verdict kind="failed">
             {serving.failure.code === 'server-unreachable'

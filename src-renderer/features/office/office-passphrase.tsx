@@ -10,6 +10,7 @@ import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { describeFailure, failureOf } from '../../app/failures.ts';
+import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { PassphraseField } from '../data/passphrase-field.tsx';
 import { useNewPassphrase } from '../data/use-new-passphrase.tsx';
@@ -52,7 +53,11 @@ export function OfficeUnlock({ id }: Pick<OfficeRecord, 'id'>): ReactElement {
 type DialogProps = { readonly record: OfficeRecord; readonly onClose: () => void };
 
 export function PassphraseDialog({ record: { id, study }, onClose }: DialogProps): ReactElement {
-  const { t } = useTexts();
+  const { t, format } = useTexts();
+  const offices = useApp((state) => state.offices) ?? [];
+  const titles = offices.flatMap((one) =>
+    one.id !== id && one.study?.officeKey === study?.officeKey ? (one.study?.title ?? []) : [],
+  );
   const { fields, take } = useNewPassphrase();
   const [isPending, setPending] = useState(false);
   const formId = useId();
@@ -84,6 +89,7 @@ export function PassphraseDialog({ record: { id, study }, onClose }: DialogProps
     >
       <Form id={formId} className="stack loose" onSubmit={save}>
         <p>{t('office.passphrase.text')}</p>
+        {titles.length > 0 && <p>{t('consortia.office.sharedKey', { titles: format.list(titles) })}</p>}
         {fields}
       </Form>
     </Dialog>

@@ -49,6 +49,8 @@ function useOfficeWords(record: OfficeRecord, account: OfficeAccount): Words | n
     case 'connecting':
       return ['preparing', t('office.status.connecting')];
     case 'offline':
+      if (view === null && record.study?.terms.consortium?.isSubmitted && failure?.code !== 'proxy-login')
+        return ['offline', t('consortia.office.offline'), since()];
       return [
         'offline',
         t(failure?.code === 'proxy-login' ? 'office.status.proxyLogin' : 'office.status.offline'),

@@ -15,15 +15,20 @@ import { useTexts } from '../../i18n/use-texts.ts';
 type DialogProps = { readonly record: OfficeRecord; readonly onClose: () => void };
 
 export function RemoveOfficeDialog({ record, onClose }: DialogProps): ReactElement {
-  const { t } = useTexts();
-  const { id, state, study, serving, folderName } = record;
+  const { t, format } = useTexts();
+  const { id, state, study, serving, servedBy, folderName } = record;
+  const offices = useApp((all) => all.offices) ?? [];
+  const stopsServer = serving !== null && servedBy === undefined;
+  const titles = offices.flatMap((one) =>
+    one.servedBy === id && one.state !== 'over' ? (one.study?.title ?? []) : [],
+  );
   const remove = async (): Promise<void> => {
     onClose();
     if (await succeeds(api.office.remove({ id }))) go({ kind: 'studies' });
   };
   return (
     <ConfirmDialog
-      isDanger={state !== 'over'}
+      isDanger={state !== 'over' || (stopsServer && titles.length > 0)}
       title={t('removedOffices.title', { title: study?.title ?? folderName })}
       confirmLabel={t('common.removeFromTheList')}
       onCancel={onClose}
@@ -31,7 +36,10 @@ export function RemoveOfficeDialog({ record, onClose }: DialogProps): ReactEleme
     >
       <div className="stack">
         {state !== 'over' && <p>{t('removedOffices.continues')}</p>}
-        {serving !== null && <p>{t('removedOffices.serverStops')}</p>}
+        {stopsServer && <p>{t('removedOffices.serverStops')}</p>}
+        {stopsServer && titles.length > 0 && (
+          <p>{t('consortia.office.serverStops', { titles: format.list(titles) })}</p>
+        )}
         <p>{t('removedOffices.stays', { folder: folderName })}</p>
       </div>
     </ConfirmDialog>

@@ -1,4 +1,4 @@
-// The settings cards for appearance, the default chart view, notifications, closing during a run and the start at login.
+// The settings cards for appearance, the default chart view, notifications, new studies, closing during a run and the start at login.
 
 import type { ReactElement } from 'react';
 import type { AppInfo, Settings } from '../../../src-main/contract/index.ts';
@@ -82,6 +82,22 @@ export function NotificationsCard({ settings, info }: CardProps): ReactElement {
           {t('settings.notifications.show')}
         </Switch>
       )}
+    </SettingCard>
+  );
+}
+
+export function NewStudiesSetting({ settings }: Pick<CardProps, 'settings'>): ReactElement {
+  const { t } = useTexts();
+  const { isSaved, save } = useSaver(t('consortia.offers.title'));
+  return (
+    <SettingCard title={t('consortia.offers.title')} isSaved={isSaved}>
+      <Switch
+        isSelected={settings.checksForStudies}
+        onChange={(checksForStudies) => void save(api.settings.change({ checksForStudies }))}
+        help={t('consortia.setting.help')}
+      >
+        {t('consortia.setting.hourly')}
+      </Switch>
     </SettingCard>
   );
 }

@@ -12,7 +12,14 @@ import { appStore, readAll, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { AboutFacts } from '../help/about-facts.tsx';
 import { BaseModels } from '../models/base-models.tsx';
-import { AppearanceCard, ChartsCard, ClosingCard, LoginCard, NotificationsCard } from './general-cards.tsx';
+import {
+  AppearanceCard,
+  ChartsCard,
+  ClosingCard,
+  LoginCard,
+  NewStudiesSetting,
+  NotificationsCard,
+} from './general-cards.tsx';
 import { HubCard } from './hub-card.tsx';
 import { ProxyCard } from './proxy-card.tsx';
 import { StorageCard } from './storage-card.tsx';
@@ -49,6 +56,7 @@ function Cards(): ReactElement {
       </div>
       <LoginCard settings={settings} info={info} />
       <NotificationsCard settings={settings} info={info} />
+      <NewStudiesSetting settings={settings} />
       <HubCard view={view} />
       <ProxyCard view={view} info={info} />
       <UpdatesCard settings={settings} info={info} />

@@ -3,9 +3,11 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  areVerified,
   renderMessage,
   issuedKeysCaution,
   membersSentences,
+  onlyLacksMembers,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
@@ -35,7 +37,7 @@ export function MembersCard({ study }: { readonly study: StudyView }): ReactElem
               <li key={text}>{text}</li>
             ))}
         </ul>
-        {members.state === 'confirmed' || state !== 'running' ? null : (
+        {areVerified(members) || state !== 'running' ? null : (
           // A new code must be compared again, so it resets the form.
           <Confirmation id={id} members={members} key={members.code} />
         )}
@@ -52,6 +54,15 @@ function Confirmation(props: {
   const answer = (code: string): void => void attempt(api.studies.confirmMembers({ id, code }));
   const { t } = useTexts();
   const [isCompared, setCompared] = useState(false);
+  // A hospital that is only late may still arrive, so starting without it is not the main action.
+  if (onlyLacksMembers(members))
+    return (
+      <div>
+        <Button variant={members.state === 'awaiting' ? 'secondary' : 'primary'} onPress={() => answer(members.code)}>
+          {t('studies.members.confirm')}
+        </Button>
+      </div>
+    );
   return (
     <>
       <Checkbox isSelected={isCompared} onChange={setCompared} help={t('studies.members.differs')}>

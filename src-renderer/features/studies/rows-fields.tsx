@@ -23,6 +23,7 @@ import { RadioGroup, type RadioOption } from '../../components/radio-group.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { api } from '../../app/api.ts';
 import { go } from '../../app/places.ts';
+import { isOfficeOf } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { DatasetNeeds } from '../data/give-permission.tsx';
@@ -73,7 +74,7 @@ export function useRows(study: StudyView): Rows {
   const { t } = useTexts();
   const { id: studyId, terms, termsHash } = study;
   const { source: picked, publicSource, signing: typed, table, columns } = useDraft(studyId);
-  const office = useApp(({ offices }) => offices?.find((one) => one.study?.officeKey === study.officeKey)?.id);
+  const office = useApp(({ offices }) => offices?.find((one) => isOfficeOf(one, study))?.id);
   const createdFrom = useDraft(office ?? '').source;
   const registered = useApp((state) => state.registered) ?? [];
   const known = { terms, termsHash, records: useApp((state) => state.governanceRecords) ?? [], atMs: Date.now() };

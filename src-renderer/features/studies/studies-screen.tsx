@@ -17,6 +17,7 @@ import { allStudies } from '../../app/study-roles.ts';
 import { takeFile } from '../../app/take-file.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { NewStudiesCard } from '../consortium/new-studies-card.tsx';
 import { ConsentsCard } from '../governance/consents-card.tsx';
 import { openOffice } from '../office/office-commands.ts';
 import { RemovedOffices } from '../office/removed-offices.tsx';
@@ -52,6 +53,7 @@ export function StudiesScreen(): ReactElement {
       ) : (
         <>
           <DamagedNote studies={studies} />
+          <NewStudiesCard studies={studies} />
           {all.length === 0 ? (
             <EmptyState icon="study" title={t('studies.empty.title')}>
               {t('studies.empty.text')}

@@ -5,7 +5,7 @@ import { useDeferredValue, type ReactElement } from 'react';
 import type { StudyRoles } from '../../app/study-roles.ts';
 import { StudyPanel } from '../live/study-panel.tsx';
 import { OfficeFiles, OfficeServer } from '../office/office-files.tsx';
-import { awaitsComparison, finishedAtMs, leadingAccount } from '../study-page/next-steps.ts';
+import { awaitsMembers, finishedAtMs, leadingAccount } from '../study-page/next-steps.ts';
 import { LossChart } from '../study-page/loss-chart.tsx';
 import { ProtectionsCard } from '../study-page/protections-card.tsx';
 import { RoundsCard } from '../study-page/rounds-card.tsx';
@@ -80,7 +80,7 @@ export function StudyLive({ roles }: { readonly roles: StudyRoles }): ReactEleme
   return (
     <div className="page">
       <StatusCard roles={roles} />
-      {study && awaitsComparison(study) && <MembersCard study={study} />}
+      {study && awaitsMembers(study) && <MembersCard study={study} />}
       {study && <HospitalWarnings study={study} />}
       {study && <DataWarnings study={study} padBooks={padBooks ?? []} />}
       {study?.state !== 'running' || study.progress.states === null ? null : (

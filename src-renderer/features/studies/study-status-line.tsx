@@ -48,6 +48,10 @@ export function useStudyStatusMessages(study: StudyView, nowMs: number): StatusW
     }
     case 'members-code':
       return linesOf('paused', [t('studies.members.waits')]);
+    case 'members-awaited': {
+      const names = format.list([...withHospitalNames(account, cause).hospitals]);
+      return linesOf('serverSilent', [t('studies.members.awaits', { names }), t('studies.members.awaitsNext')]);
+    }
     case 'office-pause':
       return linesOf('paused', [accountMessages[language].paused, accountMessages[language].pausedNext]);
     case 'too-few':

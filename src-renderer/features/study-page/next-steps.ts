@@ -20,8 +20,11 @@ export type StudyStep = { readonly kind: OfficeStep | HospitalStep; readonly id:
 export const hospitalAccount = (study: StudyView, nowMs?: number): HospitalAccount =>
   accountOf({ party: 'hospital', ...study }, nowMs);
 
-/** True if the hospital contributes nothing until its user confirms the members' code. */
-export const awaitsComparison = (study: StudyView): boolean => hospitalAccount(study).next === 'compare';
+/** True if the hospital contributes nothing until its user confirms the members' code, or a known hospital arrives. */
+export function awaitsMembers(study: StudyView): boolean {
+  const { next, cause } = hospitalAccount(study);
+  return next === 'compare' || next === 'confirm' || cause.kind === 'members-awaited';
+}
 
 /** Returns at most one step for each role, the more urgent one first. */
 export function nextSteps({ study, office }: StudyRoles, nowMs: number): readonly StudyStep[] {

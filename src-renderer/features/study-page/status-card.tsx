@@ -33,7 +33,7 @@ export function StatusCard({ roles }: { readonly roles: StudyRoles }): ReactElem
   const isLocked = own?.cause.kind === 'locked';
   const problem = own?.next === 'failed' ? study : null;
   // The forms to unlock the vault and to confirm the members' code are on this page, so those steps need no button.
-  const steps = nextSteps(roles, Date.now()).filter(({ kind }) => kind !== 'unlock' && kind !== 'compare');
+  const steps = nextSteps(roles, Date.now()).filter(({ kind }) => !['unlock', 'compare', 'confirm'].includes(kind));
   const step = steps.find(({ id }) => office === null || id === office.id);
   const action =
     step === undefined ? (

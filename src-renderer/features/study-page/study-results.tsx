@@ -13,6 +13,7 @@ import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
 import type { StudyRoles } from '../../app/study-roles.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { hasConsortium } from '../office/office-status.ts';
 import { CountCards } from '../counts/count-cards.tsx';
 import { InviteValidator } from '../counts/office-counts.tsx';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
@@ -53,17 +54,22 @@ export function StudyResults({ roles }: { readonly roles: StudyRoles }): ReactEl
   );
 }
 
-/** Offers the study office to repeat a study that has ended, or to have its model validated. */
+/** Offers the study office to start a further study in the consortium, to repeat a study that has ended, or to have its model validated. */
 export function FollowUps({ record }: { readonly record: OfficeRecord }): ReactElement {
   const { t } = useTexts();
   return (
     <>
       <InviteValidator record={record} />
-      {record.state === 'over' && (
-        <div>
+      <div className="row wrap">
+        {hasConsortium(record) && (
+          <Button icon="plus" onPress={() => go({ kind: 'new-study', from: { after: record.id } })}>
+            {t('consortia.office.newStudy')}
+          </Button>
+        )}
+        {record.state === 'over' && (
           <Button onPress={() => go({ kind: 'new-study', from: { study: record.id } })}>{t('question.repeat')}</Button>
-        </div>
-      )}
+        )}
+      </div>
     </>
   );
 }

@@ -28,6 +28,7 @@ export async function takeStep({ kind, id }: StudyStep): Promise<void> {
       return go({ kind: 'study', id, tab: 'hospitals' });
     case 'unlock':
     case 'compare':
+    case 'confirm':
     case 'failed':
     case 'officeFailed':
     case 'officeLocked':

@@ -32,6 +32,11 @@ export function StudyEgressCard(): ReactElement | null {
   }, []);
   if (failure !== null) return <FailurePanel failure={failure} />;
   if (studies.length === 0) return null;
+  const nameOf = (study: string): string => {
+    // See `egressNameOf`.
+    const key = /^offers-([0-9a-f]{8})$/.exec(study)?.[1];
+    return key === undefined ? study : t('consortia.offers.traffic', { key });
+  };
   const bytes = (count: number): ReactElement => (
     <span className="num" title={format.fullBytes(count)}>
       {format.bytes(count)}
@@ -51,7 +56,7 @@ export function StudyEgressCard(): ReactElement | null {
             isWrapping: true,
             cell: ({ study, firstAt, lastAt }) => (
               <>
-                <span className="med">{study}</span>
+                <span className="med">{nameOf(study)}</span>
                 <span className="traffic-about">
                   <br />
                   {t('trust.left.period', {

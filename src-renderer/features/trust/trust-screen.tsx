@@ -8,6 +8,7 @@ import { isTakingPart } from '../../app/study-facts.ts';
 import { useApp } from '../../app/use-app.ts';
 import { go, trustTabs, type TrustTab } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { KnownHospitalsTab } from '../consortium/known-hospitals-tab.tsx';
 import { CheckupTab } from './checkup-tab.tsx';
 import { ComputerTab } from './computer-tab.tsx';
 import { EgressTab } from './traffic-tab.tsx';
@@ -45,6 +46,8 @@ function TabBody({ tab }: { readonly tab: TrustTab }): ReactElement {
   switch (tab) {
     case 'server':
       return <ServerTab />;
+    case 'hospitals':
+      return <KnownHospitalsTab />;
     case 'computer':
       return <ComputerTab />;
     case 'left':

@@ -29,6 +29,7 @@ test(
         const id = (await api.office.list())[0]?.id ?? '';
         // “Repeat the study” leads here. The button appears only after training, which three-months.spec.ts covers.
         await page.evaluate((hash) => (window.location.hash = hash), `#/new-study/study/${id}`);
+        await page.getByText('Use the consortium and server of Wards').click();
         await page.getByLabel('Server address').fill(`ws://127.0.0.1:${await freePort()}`);
         await expect(page.getByRole('checkbox', { name: 'δ of differential privacy: 0.0000001' })).toBeChecked();
 

@@ -10,6 +10,7 @@ import {
   type AppContract,
   type AppInfo,
   type CheckLine,
+  type Consortia,
   type Dataset,
   type Egress,
   type EnclaveStatus,
@@ -51,6 +52,7 @@ export type AppState = {
   shieldingCost: ShieldingCost | null;
   studies: StudyView[];
   damagedStudies: string[];
+  consortia: Consortia;
   offices: OfficeRecord[];
   activity: ActivityEntry[];
   egress: Egress;
@@ -134,6 +136,7 @@ export function emptyState(): AppState {
     shieldingCost: null,
     studies: [],
     damagedStudies: [],
+    consortia: { consortia: [], isChecking: false, isSuspended: false, last: null },
     offices: [],
     activity: [{ atMs: pictureNowMs - 600_000, kind: 'app-started', object: '0.1.0', outcome: 'done', code: '' }],
     egress: {
@@ -331,12 +334,19 @@ export function appDouble(state: AppState): AppDouble & {
       exportAdapter: () => ({ folderName: 'exports', fileName: 'SIMULATED-small-ash', checkedAccuracy: null }),
       saveEvidence: () => ({ folderName: 'exports', fileName: 'server-evidence', checkedAccuracy: null }),
     },
+    consortia: {
+      get: () => state.consortia,
+      check: () => state.consortia.last?.servers ?? [],
+      forgetMember: () => {},
+      replaceIdentity: () => state.consortia.last?.servers ?? [],
+    },
     office: {
       list: () => state.offices,
       choose: () => ({ ticket: 'ticket', fileName: 'pilot', kind: 'folder', sizeBytes: null }),
       open: () => officeOf(state.offices[0]?.id ?? ''),
       draft: () => ({ problem: { field: 'server', code: 'portTaken', what: '' } }),
       make: () => officeOf(state.offices[0]?.id ?? ''),
+      offer: ({ id }) => officeOf(id),
       serve: () => {},
       save: () => ({ folderName: 'exports', fileName: 'pilot-send', checkedAccuracy: null }),
       ...officePadsDouble,

@@ -5,6 +5,7 @@ import type { Job } from '../../../src-main/contract/index.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import type { RunRecord, RunState } from '../../../src-enclave/common/schemas/results/run-record.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
+import { consortiumScenarios } from './consortium-scenarios.ts';
 import { dataScenarios } from './data-scenarios.ts';
 import { formScenarios } from './form-scenarios.ts';
 import { labelsScenarios } from './labels-scenarios.ts';
@@ -251,6 +252,7 @@ export const scenarios: readonly Scenario[] = [
   },
   ...studyScenarios,
   ...officeScenarios,
+  ...consortiumScenarios,
   { name: 'trust-pad', place: '#/trust/pad', state: emptyState },
   {
     name: 'trust-pad-books',

@@ -54,6 +54,7 @@ export const desktop = {
   menu,
   notifications: {
     'run-finished': 'Cloister: Ein Lauf ist fertig.',
+    'study-offered': 'Cloister: Eine neue Studie wartet auf Zustimmung.',
     'run-needs-attention': 'Cloister: Ein Lauf braucht Aufmerksamkeit.',
   },
   chooseFolder: 'Modellordner wählen',

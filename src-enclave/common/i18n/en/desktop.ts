@@ -47,6 +47,7 @@ export const desktop = {
   menu,
   notifications: {
     'run-finished': 'Cloister: a run finished.',
+    'study-offered': 'Cloister: a new study is waiting for approval.',
     'run-needs-attention': 'Cloister: a run needs attention.',
   },
   chooseFolder: 'Choose a model folder',

@@ -21,6 +21,7 @@ export function formOfOptions(options: StudyOptions): StudyForm {
     purpose: options.purpose ?? '',
     uses: usesOfOptions(options),
     like: null,
+    after: undefined,
     task,
     labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({ name, meaning: meanings.get(name) ?? '' })),
     extracted: options.schema && { form: options.schema },

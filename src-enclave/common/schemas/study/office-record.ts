@@ -27,6 +27,10 @@ export const officeRecordSchema = z.object({
   serving: z
     .object({ state: z.enum(['starting', 'listening', 'failed']), failure: failureSchema.nullable() })
     .nullable(),
+  /** Present if the study was submitted to the server of this other study, which the app can run. `serving` then describes that server. */
+  servedBy: officeIdSchema.optional(),
+  /** Present while the study is being submitted to its consortium's server, and after that has failed. */
+  offering: z.object({ failure: failureSchema.nullable() }).optional(),
 });
 export type OfficeRecord = z.infer<typeof officeRecordSchema>;
 

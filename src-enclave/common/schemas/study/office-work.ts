@@ -15,6 +15,8 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
     runsRoot: z.string(),
     /** Protects the office's key. Without one, a real study uses the keystore. */
     passphrase: z.string().nullable(),
+    /** The folder of the study that the form's `after` names, and the passphrase of its key. */
+    earlier: z.object({ folder: z.string(), passphrase: z.array(z.string()) }).optional(),
   }),
   /** Runs the study's server until a `stop` request arrives. */
   z.object({ kind: z.literal('serve'), folder: z.string(), storeRoot: z.string() }),

@@ -16,6 +16,7 @@ import { expectedSizeSchema, isServerAddress, termsSchema } from './study.ts';
 import { targetSensitivitySchema } from '../results/decision.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
+import { officeIdSchema } from './office-record.ts';
 import { joinNames, namesOnLines } from './name-lists.ts';
 import { nameProblem } from './real-names.ts';
 import { epsilonObstacle, type EpsilonObstacle } from '../../options/study-defaults.ts';
@@ -43,6 +44,8 @@ export const studyFormSchema = z.strictObject({
   uses: statedUsesSchema.extend({ disease: z.string().max(300).optional() }).optional(),
   /** The simulation that supplies every setting that the form has no field for. */
   like: runIdSchema.nullable(),
+  /** A study of this office, whose key and server the new one shares. `policy` is then optional, and replaces that study's. */
+  after: officeIdSchema.optional(),
   /** The options of a repeated study that the form has no field for. */
   hidden: hiddenOptionsSchema.optional(),
   task: taskSchema,
@@ -121,6 +124,7 @@ const problemCodes = [
   'plainAddress',
   'portTaken',
   'noPolicy',
+  'padsOnSharedServer',
   'combination',
   'epsilonTask',
   'epsilonFewPatients',
@@ -129,7 +133,7 @@ const problemCodes = [
 
 /** A validation problem in one field of the form. `what` is the label or name at fault, or the key of the reason for a `combination`. */
 const formProblemSchema = z.object({
-  field: studyFormSchema.keyof().exclude(['like', 'hidden', 'isAdapterDefault', 'isEpsilonDefault']),
+  field: studyFormSchema.keyof().exclude(['like', 'after', 'hidden', 'isAdapterDefault', 'isEpsilonDefault']),
   code: z.enum(problemCodes),
   what: z.string().default(''),
 });
@@ -284,7 +288,8 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ['epsilon', 'epsilonUndescribed', obstacle?.kind === 'undescribed'],
     ['server', 'badAddress', !isServerAddress(server) || !URL.canParse(server)],
     ['server', 'plainAddress', serving === 'here' && server.startsWith('wss:')],
-    ['policy', 'noPolicy', serving === 'attested' && form.policy === null],
+    ['policy', 'noPolicy', serving === 'attested' && form.policy === null && form.after === undefined],
+    ['channel', 'padsOnSharedServer', form.channel === 'pad' && form.after !== undefined],
   ];
   const found = all.flatMap(([field, code, what]) =>
     what === false || what === undefined ? [] : [{ field, code, what: what === true ? '' : what }],

@@ -67,6 +67,7 @@ export const activity: Translation<typeof english> = {
     notifications: 'Mitteilungen',
     hubMirror: 'Adresse des Modell-Hubs',
     updateSource: 'Update-Quelle',
+    checksForStudies: 'Stündliche Suche nach neuen Studien',
     startsAtLogin: 'Start bei der Anmeldung',
     onCloseDuringRun: 'Schließen während eines Laufs',
     proxyWithLogin: 'Proxy-Anmeldung',

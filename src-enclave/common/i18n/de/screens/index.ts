@@ -3,6 +3,7 @@
 import { activity } from './activity.ts';
 import { common } from './common.ts';
 import { components } from './components.ts';
+import { consortia } from './consortia.ts';
 import { errors } from './errors.ts';
 import { joining } from './joining.ts';
 import { app } from './app.ts';
@@ -46,6 +47,7 @@ export const de = {
   activity,
   common,
   components,
+  consortia,
   errors,
   menu: catalogues.de.desktop.menu,
   app,

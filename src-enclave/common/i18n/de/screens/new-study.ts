@@ -174,6 +174,8 @@ export const newStudy: Translation<typeof english> = {
     plainAddress:
       'Ein Server auf diesem Computer verwendet kein TLS. Beginnen Sie die Adresse mit ws://. Nachrichten werden trotzdem verschlüsselt.',
     portTaken: 'Dieser Port ist nicht verfügbar. Setzen Sie eine andere Portnummer über 1024 ans Ende der Adresse.',
+    padsOnSharedServer:
+      'Schlüsselbücher brauchen einen eigenen Server. Wählen Sie die andere Verschlüsselung, oder wählen Sie das Konsortium ab.',
     noPolicy: 'Wählen Sie die Datei mit der Attestierungsrichtlinie.',
   },
 };

@@ -10,6 +10,7 @@ export const trust: Translation<typeof english> = {
   help: 'Mit welchem Server sich dieser Computer verbindet, wie Daten hier isoliert sind und was gesendet wurde.',
   tabs: {
     server: 'Server',
+    hospitals: 'Bekannte Krankenhäuser',
     computer: 'Dieser Computer',
     left: 'Gesendete Daten',
     pad: 'Schlüsselbuch',

@@ -56,6 +56,11 @@ export const waiting: Translation<typeof english> = {
     button: 'Code vergleichen',
     short: 'Sie: Code vergleichen',
   },
+  confirm: {
+    text: 'In dieser Studie fehlt ein bekanntes Krankenhaus. Entscheiden Sie, ob Sie ohne es fortfahren.',
+    button: 'Mitglieder ansehen',
+    short: 'Sie: Mitglieder bestätigen',
+  },
   resumeAll: {
     text: 'Sie haben die Studie für alle Krankenhäuser angehalten.',
     button: 'Für alle fortsetzen',

@@ -64,6 +64,7 @@ export const activity = {
     notifications: 'Notifications',
     hubMirror: 'Model hub address',
     updateSource: 'Update source',
+    checksForStudies: 'Hourly check for new studies',
     startsAtLogin: 'Start at login',
     onCloseDuringRun: 'Closing during a run',
     proxyWithLogin: 'Proxy login',

@@ -5,6 +5,7 @@ import { app } from './app.ts';
 import { activity } from './activity.ts';
 import { common } from './common.ts';
 import { components } from './components.ts';
+import { consortia } from './consortia.ts';
 import { errors } from './errors.ts';
 import { exporting } from './exporting.ts';
 import { finishedStudy } from './finished-study.ts';
@@ -47,6 +48,7 @@ export const en = {
   activity,
   common,
   components,
+  consortia,
   app,
   errors,
   exporting,

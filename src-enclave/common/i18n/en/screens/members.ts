@@ -3,6 +3,8 @@
 export const members = {
   title: 'Members’ code',
   waits: 'This hospital is waiting for you to confirm the members’ code.',
+  awaits: 'This hospital is waiting for {{names}} to join.',
+  awaitsNext: 'To start without waiting, confirm the members’ code.',
   compared: 'Each of the other hospitals has read me this same code.',
   differs: 'If a code differs, do not confirm. Tell the other hospitals and your data protection officer.',
   compareFirst: 'Compare the code first.',

@@ -160,6 +160,7 @@ export const newStudy = {
     plainAddress:
       'A server on this computer does not use TLS, so begin the address with ws://. Messages are still encrypted.',
     portTaken: 'This port is not available. End the address with another port number above 1024.',
+    padsOnSharedServer: 'Pad books need a server of their own. Choose the other encryption, or untick the consortium.',
     noPolicy: 'Choose the attestation policy file.',
   },
 } as const;

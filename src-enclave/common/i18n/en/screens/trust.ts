@@ -6,7 +6,14 @@ import { catalogues } from '../../catalogues.ts';
 export const trust = {
   title: 'Trust',
   help: 'Which server this computer connects to, how data is isolated here, and what was sent.',
-  tabs: { server: 'Server', computer: 'This computer', left: 'Data sent', pad: 'Pad book', checkup: 'Check-up' },
+  tabs: {
+    server: 'Server',
+    hospitals: 'Known hospitals',
+    computer: 'This computer',
+    left: 'Data sent',
+    pad: 'Pad book',
+    checkup: 'Check-up',
+  },
   notProved: 'Not verified',
   server,
   computer: {

@@ -41,6 +41,11 @@ export const waiting = {
     button: 'Compare code',
     short: 'You: compare code',
   },
+  confirm: {
+    text: 'A hospital that you know is missing from this study. Decide whether to continue without it.',
+    button: 'View members',
+    short: 'You: confirm the members',
+  },
   resumeAll: {
     text: 'You paused the study for all hospitals.',
     button: 'Resume for all hospitals',

@@ -43,6 +43,8 @@ export type HospitalCause =
   | { readonly kind: 'elsewhere' | 'quiet' }
   | { readonly kind: 'pad-wanted'; readonly pad: PadWanted }
   | { readonly kind: 'outside-hours' | 'members-code' | 'awaits-model' | 'testing' }
+  /** The hospitals so far are known from an earlier study, and these known ones have sent no key yet. */
+  | { readonly kind: 'members-awaited'; readonly hospitals: readonly string[] }
   | { readonly kind: 'training' | 'computing-states' | 'sending-states' | 'server-training' }
   | { readonly kind: 'waiting-result' | 'waiting-round' }
   | { readonly kind: 'work'; readonly work: NonNullable<StudyProgress['work']> };
@@ -71,7 +73,8 @@ export type OfficeStep =
   | 'resumeAll'
   | 'shortage'
   | 'send';
-export type HospitalStep = 'invited' | 'resume' | 'unlock' | 'compare' | 'failed';
+/** `confirm`: the members' code needs confirmation but no comparison, because known hospitals are only missing. */
+export type HospitalStep = 'invited' | 'resume' | 'unlock' | 'compare' | 'confirm' | 'failed';
 
 export type RowsInModel = {
   /** The server's record of the latest published model. Null if there is no model, or the study has no stage record. */

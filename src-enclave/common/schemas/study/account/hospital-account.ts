@@ -2,6 +2,7 @@
 
 import { minContributors } from '../contributors.ts';
 import { countAwaited, isCalledOff } from '../counts.ts';
+import { onlyLacksMembers } from '../members.ts';
 import type { Ending } from '../standing.ts';
 import type { StudyProgress, StudyState, StudyView } from '../study-record.ts';
 import type { StudyTerms } from '../study.ts';
@@ -102,6 +103,7 @@ function runningCause(source: HospitalSource, ending: Ending | null, nowMs: numb
   if (link.state === 'open' && ending === null && standing?.isPaused === true) return { kind: 'office-pause' };
   if (work !== undefined) return { kind: 'work', work };
   if (link.state !== 'open') return { kind: phase === 'preparing' && link.state === 'closed' ? phase : 'connecting' };
+  if (members?.state === 'awaiting' && ending === null) return { kind: 'members-awaited', hospitals: members.awaited };
   const count = countAwaited(progress.counts);
   if (count !== undefined) return { kind: 'count', count };
   if (validates) return { kind: 'awaits-model' };
@@ -139,6 +141,7 @@ const states: Readonly<Partial<Record<HospitalCause['kind'], AccountState>>> = {
   offline: 'offline',
   'pad-wanted': 'waiting',
   'members-code': 'waiting',
+  'members-awaited': 'waiting',
 };
 
 function stateOf(cause: HospitalCause, ending: Ending | null): AccountState {
@@ -190,7 +193,9 @@ function nextStep(source: HospitalSource, { kind }: HospitalCause, nowMs: number
   if (kind === 'locked') return 'unlock';
   if (kind === 'failed' || kind === 'refused') return 'failed';
   // The code can be confirmed without a connection.
-  return lifeOf(source) === 'running' && source.progress.members?.state === 'asked' ? 'compare' : null;
+  const { members } = source.progress;
+  if (lifeOf(source) !== 'running' || members?.state !== 'asked') return null;
+  return onlyLacksMembers(members) ? 'confirm' : 'compare';
 }
 
 export function hospitalAccount(source: HospitalSource, nowMs: number): HospitalAccount {

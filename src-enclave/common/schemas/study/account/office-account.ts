@@ -27,6 +27,8 @@ export type OfficeSource = {
   readonly names?: OfficeRecord['names'];
   /** Absent if the view is current. `isOwnServerOff` is true if the server should run on this computer, but does not. */
   readonly link?: Pick<OfficeRecord, 'state' | 'failure'> & { readonly isOwnServerOff: boolean };
+  /** True if every hospital has an offer on the server, so that there is no file to send. */
+  readonly areAllOffered?: boolean;
   /** The hospital as which this computer takes part too. */
   readonly own?: string | undefined;
 };
@@ -139,7 +141,11 @@ function actionsOf(terms: StudyTerms, view: OfficeView, cause: OfficeCause, endi
   return offered.filter((action) => action !== false);
 }
 
-function nextStep({ view, link, own }: OfficeSource, cause: OfficeCause, state: AccountState): OfficeStep | null {
+function nextStep(
+  { view, link, own, areAllOffered }: OfficeSource,
+  cause: OfficeCause,
+  state: AccountState,
+): OfficeStep | null {
   if (cause.kind === 'failed') return 'officeFailed';
   if (cause.kind === 'locked') return 'officeLocked';
   if (cause.kind === 'disconnected') return 'reconnect';
@@ -150,7 +156,8 @@ function nextStep({ view, link, own }: OfficeSource, cause: OfficeCause, state: 
   if (cause.kind === 'office-pause') return 'resumeAll';
   // Cloister cannot know whether the invitations were sent, so it reminds the office until another hospital has joined.
   const others = view.hospitals.filter(({ hospital }) => hospital !== own);
-  if (state !== 'blocked' && others.length > 0 && others.every((one) => one.state === 'invited')) return 'send';
+  if (state !== 'blocked' && others.length > 0 && others.every((one) => one.state === 'invited'))
+    return areAllOffered === true ? null : 'send';
   return cause.kind === 'too-few' ? 'shortage' : null;
 }
 

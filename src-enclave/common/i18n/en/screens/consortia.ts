@@ -1,0 +1,90 @@
+// The English texts for a consortium: a hospital's offers, known hospitals and identity, and a study office's further studies.
+
+export const consortia = {
+  offers: {
+    title: 'New studies',
+    check: 'Check for new studies',
+    onRequest:
+      'Cloister asks the server of {{offices}} for new studies only when you check. You can turn on an hourly check in Settings.',
+    hourly: 'Cloister asks the server of {{offices}} for new studies every hour.',
+    suspended: 'You disconnected, so the hourly check is suspended until you check here or restart Cloister.',
+    checked: 'Last check: {{time}}.',
+    none: 'No new study was found.',
+    offered: '{{office}} has offered this study to {{hospital}} until {{date}}.',
+    announced: 'A new study is waiting for your approval.',
+    failed: 'The check at the server of {{office}} has failed.',
+    locked: 'The stored data holds this hospital’s identity. Unlock it to check for real studies.',
+    traffic: 'Checks for new studies ({{key}})',
+    unreadable: 'Cloister cannot check for new studies.',
+  },
+  setting: {
+    hourly: 'Check for new studies every hour',
+    help: 'Cloister contacts the server of each consortium that this hospital has joined. The server learns that this hospital is online, but nothing about its data. You still approve each study.',
+  },
+  known: {
+    help: 'A consortium is a study office with the hospitals of its studies. Once you have confirmed the members’ code, Cloister recognises those hospitals by their identities, and later studies need no comparison. A fingerprint is the short form of an identity.',
+    emptyTitle: 'No hospital is known yet',
+    empty: 'Hospitals appear here after you have confirmed the members’ code of a study.',
+    consortium: 'Consortium of {{office}}',
+    own: 'This hospital',
+    officeCode: 'Study office’s code',
+    ownFingerprint: 'Own fingerprint',
+    fingerprint: 'Fingerprint',
+    confirmed: 'Confirmed on',
+    revoked: 'Identity revoked',
+    nobody: 'No other hospital is known, because you have not confirmed a members’ code with one.',
+  },
+  forget: {
+    open: 'Forget…',
+    of: 'Forget {{name}}',
+    title: 'Forget {{name}}?',
+    text: 'The next study with this hospital needs a comparison of the members’ code. Studies that have already accepted it continue. Nobody is notified.',
+    confirm: 'Forget hospital',
+    done: '{{name}} is no longer known.',
+  },
+  replace: {
+    open: 'Replace identity…',
+    title: 'Replace this hospital’s identity?',
+    when: 'Do this if somebody else may be able to open the stored data or a backup of it. It cannot be undone.',
+    revokes:
+      'Cloister revokes the old identity in every consortium that uses it, and sends the revocation to their servers now. Running studies continue.',
+    follows:
+      'This hospital then gets no offers until it has joined a study with an invitation file. In that study, all hospitals must compare the members’ code again.',
+    confirm: 'Replace identity',
+    done: 'This hospital has a new identity.',
+    told: 'The server of {{office}} has received the revocation.',
+    notTold:
+      'The server of {{office}} has not confirmed the revocation. To send it again, choose Studies › Check for new studies. The cause: {{reason}}',
+    phone:
+      'A server can withhold the revocation, so phone the other hospitals and ask them to forget this one. Ask the study office to send the next invitation as a file.',
+    backUp: 'Make a new backup, because the earlier ones hold the old identity.',
+  },
+  office: {
+    newStudy: 'New study in this consortium',
+    title: 'Offers',
+    again: 'Offer again',
+    againHelp: 'Offer the study again if an offer has expired or a hospital cannot open it.',
+    pending: 'The study is being submitted to the consortium’s server.',
+    unknown: 'The server has not confirmed that it has this study. If it is running, offer the study again.',
+    held: 'The server holds an offer for {{names}}. Each hospital finds it under Studies › Check for new studies, and needs no file.',
+    nobody: 'No offer is waiting. Send each hospital that has not joined its invitation file.',
+    failed: 'The study could not be submitted.',
+    done: 'The server has the study and its new offers.',
+    offline: 'The server is not responding, or does not have this study.',
+    sharedServer: 'The consortium’s other studies use the same server.',
+    serverStops: 'These studies use the same server, and cannot continue either: {{titles}}.',
+    sharedKey: 'The folders of {{titles}} hold the same key. Set the passphrase in each of those studies too.',
+  },
+  form: {
+    help: 'The study office, the hospitals and the server are those of the earlier study. Each hospital agrees to the new terms.',
+    title: 'Consortium',
+    use: 'Use the consortium and server of {{title}}',
+    shared:
+      'The study is submitted to the running server. Hospitals that have joined before get an offer there, and only new ones need a file.',
+    separate: 'The study gets a new key and its own server. Every hospital needs a file and compares the codes again.',
+    policy: 'Newer attestation policy (optional)',
+    policyHelp: 'Choose one if the earlier policy expires soon. It must not accept any other software.',
+    submits: 'Creating the study submits it to the server at {{server}}.',
+    unlockFirst: 'Unlock the study office’s key first.',
+  },
+} as const;
