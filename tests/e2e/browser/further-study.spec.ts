@@ -7,7 +7,7 @@ test('a further study takes three clicks from its terms, one of which names the 
   page,
   show,
 }) => {
-  await using _opened = await show(scenarioNamed('study-invited-again'));
+  await using _opened = await show(scenarioNamed('study-invited-further'));
   await expect(page.getByText('Stated by the study office: Health; Non-commercial.')).toBeVisible();
   const join = page.getByRole('button', { name: 'Agree and join' });
   await page.getByText(/^I am authorised/).click();

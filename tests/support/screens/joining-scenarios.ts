@@ -50,8 +50,8 @@ const furtherStudy = (name: string, uses: StudyView['terms']['uses']): Scenario 
 });
 
 export const joiningScenarios: readonly Scenario[] = [
-  furtherStudy('study-invited-again', { research: 'health', isCommercial: false }),
-  furtherStudy('study-invited-again-unstated', undefined),
+  furtherStudy('study-invited-further', { research: 'health', isCommercial: false }),
+  furtherStudy('study-invited-further-unstated', undefined),
   scenario('study-invited-no-dataset', 'terms', invitedStudy()),
   scenario('study-invited-unlabelled', 'terms', invitedStudy(), [unlabelled()]),
   scenario('study-validator-invited', 'terms', { ...invitedStudy(), ...validator }, [
