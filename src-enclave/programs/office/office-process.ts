@@ -33,7 +33,7 @@ import {
   writeForOperator,
   type OfficeFolder,
 } from '../../federation/server/office-folder.ts';
-import { protectOfficeKey, unlockOfficeKey } from '../../federation/server/office-key.ts';
+import { protectOfficeKey, shareProtection, unlockOfficeKey } from '../../federation/server/office-key.ts';
 import { listeningAddress, serveStudy, type Serving } from '../../federation/server/serve-study.ts';
 import { logLevels } from '../../federation/server/server-log.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
@@ -157,6 +157,7 @@ async function work(asked: OfficeWork): Promise<void> {
   }
   if (asked.kind === 'protect-key') {
     await protectOfficeKey(asked.folder, asked.passphrase, asked.next);
+    await shareProtection(asked.folder, asked.others);
     return tell({ kind: 'unlocked' });
   }
   await (serving = serve(asked));

@@ -29,6 +29,12 @@ export async function knownOffices(dataRoot: string): Promise<readonly string[]>
   return (await read(dataRoot)).folders;
 }
 
+/** Returns the listed folders, and those that were removed from the list. */
+export async function allOffices(dataRoot: string): Promise<string[]> {
+  const { folders, removed } = await read(dataRoot);
+  return [...folders, ...removed];
+}
+
 /** Returns the folders that were removed from the list and still exist. */
 export async function removedOffices(dataRoot: string): Promise<readonly string[]> {
   return (await read(dataRoot)).removed.filter((folder) => existsSync(folder));

@@ -4,14 +4,19 @@
 import { runOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
 import type { AppContract, Client } from '../../contract/index.ts';
 import type { Shell } from '../shell.ts';
+import { allOffices } from '../../../src-enclave/workflows/host/known-offices.ts';
 
 export type PassphraseCalls = Pick<Client<AppContract>['office'], 'unlock' | 'protect'>;
 
-type Surroundings = { readonly shell: Pick<Shell, 'fork'>; readonly onOutput: (line: string) => void };
+type Surroundings = {
+  readonly dataRoot: string;
+  readonly shell: Pick<Shell, 'fork'>;
+  readonly onOutput: (line: string) => void;
+};
 
 /** @param restart Starts the office's process again, with the passphrase that is now remembered. */
 export function passphraseCalls<Office extends { readonly folder: string; passphrase: string[] }>(
-  { shell, onOutput }: Surroundings,
+  { dataRoot, shell, onOutput }: Surroundings,
   find: (id: string) => Promise<Office>,
   restart: (office: Office) => Promise<void>,
 ): PassphraseCalls {
@@ -28,8 +33,9 @@ export function passphraseCalls<Office extends { readonly folder: string; passph
     },
     protect: async ({ id, passphrase }) => {
       const office = await find(id);
+      const others = await allOffices(dataRoot);
       await runOfficeWork(
-        { kind: 'protect-key', folder: office.folder, passphrase: office.passphrase, next: passphrase },
+        { kind: 'protect-key', folder: office.folder, passphrase: office.passphrase, next: passphrase, others },
         shell.fork,
         onOutput,
       );

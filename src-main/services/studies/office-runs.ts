@@ -369,13 +369,12 @@ export class OfficeRuns {
     throw failureFor('study-invalid', 'officeStudyGone');
   }
 
-  /** The studies of a consortium have copies of one key, so a passphrase is also tried on those that are still locked. */
+  /** The studies of a consortium share one key, and so its passphrase. */
   async #restartWithKey(office: Office): Promise<void> {
-    const locked = [...this.#offices.values()].filter(
-      ({ record: { study, failure } }) =>
-        study?.officeKey === office.record.study?.officeKey && failure?.code === 'office-locked',
+    const sharing = [...this.#offices.values()].filter(
+      ({ record }) => record.study !== null && record.study.officeKey === office.record.study?.officeKey,
     );
-    for (const one of new Set([office, ...locked])) {
+    for (const one of new Set([office, ...sharing])) {
       one.passphrase = office.passphrase;
       await this.#restart(one);
     }

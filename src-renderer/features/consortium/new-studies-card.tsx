@@ -23,6 +23,15 @@ const isWaiting = (study: StudyView): boolean =>
 const isOfRealConsortium = ({ terms, agreement }: StudyView): boolean =>
   !terms.isSimulated && terms.consortium !== undefined && agreement !== null;
 
+/** Opens the terms at once if the check has found one study and has nothing else to report. */
+async function check(): Promise<void> {
+  const servers = await api.consortia.check();
+  const [id, ...others] = servers.flatMap(({ studies }) => studies);
+  if (others.length > 0 || servers.some(({ failure, problems }) => failure !== null || problems.length > 0)) return;
+  const study = (await api.studies.list()).find((one) => one.id === id);
+  if (study !== undefined) showOpened(study);
+}
+
 export function NewStudiesCard({ studies }: { readonly studies: readonly StudyView[] }): ReactElement | null {
   const { t, format } = useTexts();
   const { answer, failure } = useConsortia();
@@ -62,7 +71,7 @@ export function NewStudiesCard({ studies }: { readonly studies: readonly StudyVi
             isPending={isChecking}
             blockedReason={consortia.length === 0 ? t('consortia.offers.locked') : undefined}
             reasonPlacement="hidden"
-            onPress={() => void attempt(api.consortia.check())}
+            onPress={() => void attempt(check())}
           >
             {t('consortia.offers.check')}
           </Button>

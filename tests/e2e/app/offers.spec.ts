@@ -36,10 +36,9 @@ test('a hospital finds a further study of its consortium and joins it', async ()
     await page.evaluate(() => (window.location.hash = '#/studies'));
     const effort = await effortOf('joining an offered study', page, async () => {
       await press('Check for new studies');
-      await press('Review invitation: Falls');
       await agree();
     });
-    expect(effort).toEqual({ clicks: 6, fields: 0 });
+    expect(effort).toEqual({ clicks: 5, fields: 0 });
     await expect.poll(states, patiently).toEqual(['connected', 'connected']);
   });
 });

@@ -1,6 +1,6 @@
-// The whole design in one real study: the packaged app trains with LoRA and with P-tuning v2, and shows consent, attestation and accuracy,
-// while its traffic goes under one-time pads to the measured image. `.ci/release whole-design` builds both. The image runs under QEMU with a
-// software TPM, and the other two hospitals use the command line.
+// The whole design in a real consortium: the packaged app trains with LoRA, and shows consent, attestation and accuracy, while its traffic
+// goes under one-time pads to the measured image. A second study, with P-tuning v2, follows on the same boot and needs no members' code.
+// `.ci/release whole-design` builds both. The image runs under QEMU with a software TPM, and the other two hospitals use the command line.
 
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -86,19 +86,20 @@ async function prepareLetters(): Promise<void> {
   }
 }
 
-type Study = { readonly adapter: keyof typeof adapters; readonly termsHash: string; readonly drive: string };
+type Study = { readonly adapter: keyof typeof adapters; readonly termsHash: string };
+const drive = (): string => at('drive');
 
-async function createStudy(adapter: Study['adapter'], port: number): Promise<Study> {
+async function createStudy(adapter: Study['adapter'], flags: string): Promise<Study> {
   const made = await cloister(
     'office',
-    `study ${adapter} --title ${title} --office Northfield --purpose Triage --hospitals ash,${partners.join()} --recommended ` +
-      `--task classification --labels ${labels.join()} --adapter ${adapter} ${adapters[adapter]} --rounds 3 --epochs 1 ` +
-      `--expected-rows 200 --channel pad --server ws://127.0.0.1:${port} --policy policy.json --json`,
+    `study ${adapter} --title ${title} --purpose Triage --recommended --task classification --labels ${labels.join()} ` +
+      `--adapter ${adapter} ${adapters[adapter]} --rounds 3 --epochs 1 --expected-rows 200 ${flags} --json`,
   );
-  const drive = at(`${adapter}-drive`);
-  await cloister('office', `pad issue ${adapter} ${drive}`);
-  return { adapter, drive, termsHash: String(JSON.parse(made).termsHash) };
+  return { adapter, termsHash: String(JSON.parse(made).termsHash) };
 }
+
+const joinLine = ({ termsHash }: Study): string =>
+  `join --approve ${termsHash} --dataset letters --sign Steward --threads 1`;
 
 const press = async (page: Page, name: string): Promise<void> =>
   await page.getByRole('button', { name, exact: true }).click();
@@ -112,24 +113,28 @@ async function photograph(page: Page, name: string): Promise<void> {
   }
 }
 
-async function openInvitation(app: RunningApp, { drive }: Study): Promise<void> {
-  const { page } = app;
+async function openStudies(page: Page): Promise<void> {
   await page
     .getByRole('link', { name: /^(?:Studies|Join a study)/ })
     .first()
     .click();
+}
+
+async function openInvitation(app: RunningApp): Promise<void> {
+  const { page } = app;
+  await openStudies(page);
   await app.pick(
-    join(drive, 'diagnosis-for-ash/ash.cloister-study'),
+    join(drive(), 'diagnosis-for-ash/ash.cloister-study'),
     async () => await press(page, 'Open invitation…'),
   );
   await see(page, /^Memory$/);
 }
 
 /** Returns the clicks from an app without stored data to a joined study, without the one that confirms the consent column. */
-async function importAndJoin(app: RunningApp, study: Study): Promise<number> {
+async function importAndJoin(app: RunningApp): Promise<number> {
   const { page } = app;
   const { clicks } = await effortOf('import and join', page, async () => {
-    await openInvitation(app, study);
+    await openInvitation(app);
     await photograph(page, '1-invitation');
     for (const field of await page.locator('input[type="password"]').all()) await field.fill(passphrase);
     await app.pick(at('ash.csv'), async () => await press(page, 'Import a file…'));
@@ -170,34 +175,56 @@ async function countMessages(port: number, serverPort: number, work: () => Promi
   return counts;
 }
 
-const bookOf = ({ drive }: Study): string => globSync(join(drive, 'diagnosis-for-ash/pads/*')).join();
+const padBook = (): string => globSync(join(drive(), 'diagnosis-for-ash/pads/*')).join();
+const laneOf = (page: Page) => page.getByRole('list', { name: 'Connections' });
 
-/** Trains with the partners, and reads the result from the screen. */
-async function train({ page }: RunningApp, study: Study): Promise<void> {
-  const { adapter, drive, termsHash } = study;
-  const joined = partners.map(async (name) => {
-    const invitation = join(drive, `diagnosis-for-${name}`);
-    await cloister(
-      name,
-      `join ${invitation} --approve ${termsHash} --dataset letters --sign Steward --trust-office --threads 1`,
+/** Lets all three hospitals confirm the members' code, and trains under one-time pads. */
+async function trainFirst({ page }: RunningApp, study: Study): Promise<void> {
+  const joinAll = (flags: string) =>
+    partners.map(
+      async (name) => await cloister(name, `${joinLine(study)} ${join(drive(), `diagnosis-for-${name}`)}${flags}`),
     );
-  });
+  const unconfirmed = await Promise.allSettled(joinAll(''));
+  expect(unconfirmed).toMatchObject(partners.map(() => ({ reason: { code: 4 } })));
   await page.getByText('Each of the other hospitals has read me this same code.').click({ timeout: 300_000 });
+  const code = await page.getByText(/^(?:\d{5} ){11}\d{5}$/).innerText();
   await page.getByRole('button', { name: 'Confirm code' }).click();
-  const lane = page.getByRole('list', { name: 'Connections' });
+  const joined = joinAll(` --members-code ${code.replaceAll(' ', '')}`);
+  await see(page, 'Traffic is encrypted with pre-shared one-time pads.');
+  const padLeft = async (): Promise<number> =>
+    Number(await laneOf(page).getByRole('meter').getAttribute('aria-valuenow'));
+  const padBefore = await padLeft();
+  await watchTraining(page, study, joined);
+  await expect.poll(padLeft).toBeLessThan(padBefore - 500_000);
+}
+
+/** Takes the office's offer at all three hospitals, none of which is given a file or a code. */
+async function trainSecond({ page }: RunningApp, study: Study): Promise<void> {
+  const joined = partners.map(async (name) => await cloister(name, joinLine(study)));
+  await openStudies(page);
+  const { clicks } = await effortOf('join a further study', page, async () => {
+    await press(page, 'Check for new studies');
+    await page.getByText(/I am authorised/).click();
+    await photograph(page, '6-offer');
+    await press(page, 'Agree and join');
+  });
+  expect(clicks).toBeLessThanOrEqual(4);
+  await watchTraining(page, study, joined);
+  for (const output of await Promise.all(joined)) expect(output).toContain('so the code needs no comparison');
+}
+
+/** Waits for the partners, and reads the result from the screen. */
+async function watchTraining(page: Page, { adapter }: Study, joined: readonly Promise<string>[]): Promise<void> {
+  const lane = laneOf(page);
   await expect(lane).toContainText('Permission given');
   await expect(lane).toContainText('Consent: 78 of 80 patients');
   await expect(lane).toContainText('Attested without an enclave');
-  await see(page, 'Traffic is encrypted with pre-shared one-time pads.');
-  const padLeft = async (): Promise<number> => Number(await lane.getByRole('meter').getAttribute('aria-valuenow'));
-  const padBefore = await padLeft();
   const chart = page.getByRole('heading', { name: 'Accuracy after each round' });
   await Promise.race([expect(chart).toBeVisible({ timeout: 900_000 }), ...joined]);
   await photograph(page, `4-${adapter}-training`);
 
   await Promise.all(joined);
   await openDetails(page, 300_000);
-  await expect.poll(padLeft).toBeLessThan(padBefore - 500_000);
   await see(page, /^Pooled test results$/);
   await photograph(page, `5-${adapter}-result`);
   const table = page.getByRole('table', { name: 'Rounds' });
@@ -236,18 +263,23 @@ test('the packaged app trains under one-time pads with the attested image, and r
   const [machine, port, hiddenPort] = [at('server'), await freePort(), await freePort()];
   await prepareLetters();
   await cloister('office', `policy ${images} --tpm-key ${tpmKeyOfMachine(machine)}`);
-  const [lora, prefix] = [await createStudy('lora', port), await createStudy('prefix', port)];
-  const attach = ({ drive }: Study): void => attachStudy(machine, join(drive, 'diagnosis-operator'), 'diagnosis');
+  const parties = `--office Northfield --hospitals ash,${partners.join()}`;
+  const lora = await createStudy(
+    'lora',
+    `${parties} --channel pad --server ws://127.0.0.1:${port} --policy policy.json`,
+  );
+  await cloister('office', `pad issue lora ${drive()}`);
+  const attach = (): void => attachStudy(machine, join(drive(), 'diagnosis-operator'), 'diagnosis');
   alterImage(image, at('altered.img'));
 
   await withApp(async (app) => {
     const { page } = app;
-    const unused = await readPadBookStatus(bookOf(lora));
-    attach(lora);
+    const unused = await readPadBookStatus(padBook());
+    attach();
     await whileServing(machine, at('altered.img'), hiddenPort, async () => {
       const messages = await countMessages(port, hiddenPort, async () => {
         // The members' code adds two clicks later.
-        expect(await importAndJoin(app, lora)).toBeLessThanOrEqual(10);
+        expect(await importAndJoin(app)).toBeLessThanOrEqual(10);
         await see(page, 'The refused server received only a handshake.');
       });
       // The first message is the hello of the handshake. A pad's key and updates could only follow it.
@@ -256,24 +288,17 @@ test('the packaged app trains under one-time pads with the attested image, and r
     await see(page, 'The server is running software your hospital has not approved.');
     await see(page, 'Evidence refused');
     await photograph(page, '3-altered-image');
-    expect((await readPadBookStatus(bookOf(lora))).left).toEqual(unused.left);
+    expect((await readPadBookStatus(padBook())).left).toEqual(unused.left);
 
-    attach(lora);
+    attach();
     await whileServing(machine, image, port, async () => {
       await page.getByRole('button', { name: 'Try again' }).first().click();
-      await train(app, lora);
+      await trainFirst(app, lora);
+      expectTrained(app.home, lora);
+      const prefix = await createStudy('prefix', '--after lora');
+      await trainSecond(app, prefix);
+      expectTrained(app.home, prefix);
     });
-    expectTrained(app.home, lora);
     expect(writtenBytes(join(machine, 'state.img')).plain).toBe(0);
-
-    attach(prefix);
-    await whileServing(machine, image, port, async () => {
-      await openInvitation(app, prefix);
-      for (const statement of await page.getByText(/I have confirmed this code|I am authorised/).all())
-        await statement.click();
-      await press(page, 'Agree and join');
-      await train(app, prefix);
-    });
-    expectTrained(app.home, prefix);
   });
 });

@@ -39,6 +39,8 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
     folder: z.string(),
     passphrase: z.array(z.string()),
     next: z.string().nullable(),
+    /** The folders of this computer's studies. Those that hold the same key are changed too. */
+    others: z.array(z.string()),
   }),
   z.object({ kind: z.literal('stop') }),
 ]);

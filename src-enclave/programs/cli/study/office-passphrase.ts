@@ -16,7 +16,7 @@ import type { Invocation } from '../invocation.ts';
 import { askPassphrase, newPassphrase, newPassphraseSource, passphraseOf, readPassphrase } from '../open-hospital.ts';
 import { terminalPrompter } from '../prompter.ts';
 import { optionalText } from '../read-flags.ts';
-import { knownOffices, removedOffices } from '../../../workflows/host/known-offices.ts';
+import { allOffices } from '../../../workflows/host/known-offices.ts';
 
 const readingsOf = (typed: Passphrase | null): string[] =>
   typed === null ? [] : [typed.passphrase, ...(typed.otherReadings ?? [])];
@@ -90,11 +90,7 @@ export async function changeOfficePassphrase(study: string, asked: Invocation): 
   const readings = await officePassphrase(study, asked);
   const next = await nextPassphrase(asked);
   await protectOfficeKey(officePath(study), readings, next);
-  const { dataRoot } = asked.context;
-  const others = await shareProtection(officePath(study), [
-    ...(await knownOffices(dataRoot)),
-    ...(await removedOffices(dataRoot)),
-  ]);
+  const others = await shareProtection(officePath(study), await allOffices(asked.context.dataRoot));
   for (const other of others) asked.say(`The study in ${other} has the same key, and was changed too.`);
   asked.print(
     { hasPassphrase: next !== null },

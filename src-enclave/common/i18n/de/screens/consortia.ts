@@ -81,8 +81,7 @@ export const consortia: Translation<typeof english> = {
     offline: 'Der Server antwortet nicht, oder diese Studie liegt ihm nicht vor.',
     sharedServer: 'Die anderen Studien des Konsortiums verwenden denselben Server.',
     serverStops: 'Diese Studien verwenden denselben Server und können ebenfalls nicht fortfahren: {{titles}}.',
-    sharedKey:
-      'Die Ordner von {{titles}} enthalten denselben Schlüssel. Legen Sie die Passphrase auch in jeder dieser Studien fest.',
+    sharedKey: 'Die Passphrase gilt auch für {{titles}}, weil die Studien eines Konsortiums denselben Schlüssel haben.',
   },
   form: {
     help: 'Studienleitung, Krankenhäuser und Server stammen aus der früheren Studie. Jedes Krankenhaus stimmt den neuen Bedingungen zu.',

@@ -73,7 +73,7 @@ export const consortia = {
     offline: 'The server is not responding, or does not have this study.',
     sharedServer: 'The consortium’s other studies use the same server.',
     serverStops: 'These studies use the same server, and cannot continue either: {{titles}}.',
-    sharedKey: 'The folders of {{titles}} hold the same key. Set the passphrase in each of those studies too.',
+    sharedKey: 'The passphrase also applies to {{titles}}, because the studies of a consortium share their key.',
   },
   form: {
     help: 'The study office, the hospitals and the server are those of the earlier study. Each hospital agrees to the new terms.',
