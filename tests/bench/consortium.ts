@@ -60,7 +60,11 @@ try {
   );
   const pairs = [];
   for (let run = 0; run < Number(values.runs); run++)
-    pairs.push({ alone: await alone.timeStudy(), crowded: await crowded.timeStudy() });
+    pairs.push(
+      run % 2 === 0
+        ? { alone: await alone.timeStudy(), crowded: await crowded.timeStudy() }
+        : { crowded: await crowded.timeStudy(), alone: await alone.timeStudy() },
+    );
   const ratios = pairs.map((pair) => pair.crowded / pair.alone).toSorted((left, right) => left - right);
   process.stdout.write(`alone    ${median(pairs.map((pair) => pair.alone)).toFixed(2)} s for ${rounds} rounds\n`);
   process.stdout.write(`crowded  ${median(pairs.map((pair) => pair.crowded)).toFixed(2)} s\n`);
