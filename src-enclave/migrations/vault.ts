@@ -268,4 +268,9 @@ export const migrations: readonly Migration[] = [
   },
   // The hospital's identity, and its consortia (registry/member-book.ts).
   { version: 24, sql: 'create table member_book (id integer primary key check (id = 1), body text not null);' },
+  // The exact sums that the hospital has added to (registry/history/stored-sums.ts).
+  {
+    version: 25,
+    sql: 'create table exact_sum (place integer primary key, id text not null unique, body text not null);',
+  },
 ];

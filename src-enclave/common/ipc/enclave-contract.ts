@@ -80,6 +80,7 @@ import { enclaveConsortiumCalls } from './consortium-calls.ts';
 import { runCalls } from './run-calls.ts';
 import { loadedListSchema } from '../schemas/datasets/data-view.ts';
 import { memberQuestionSchema } from '../schemas/study/known-members.ts';
+import { exactSumSchema, sumConflictSchema } from '../schemas/study/exact-sums.ts';
 
 const id = z.object({ id: runIdSchema });
 const study = z.object({ id: studyIdSchema });
@@ -193,6 +194,7 @@ export const enclaveContract = {
       study.extend({ learning: privacySpendSchema.nullish(), hasNews: z.boolean() }),
       z.enum(['go-on', 'read-again']),
     ),
+    recordSum: invoke(study.extend({ sum: exactSumSchema }), sumConflictSchema.nullable()),
     hasStatesAtServer: invoke(study, z.boolean()),
     /** Lets a study that a withdrawal stopped resume without the withdrawn rows, at the user's request. */
     goOnWithout: invoke(study, z.void()),

@@ -29,6 +29,9 @@ import { lostRuns } from './history/lost-runs.ts';
 import { recordChange, recordState } from './history/record-change.ts';
 import { isSubset, skippedRows } from './consent/run-rows.ts';
 import { consentAtStart } from './consent/run-consent.ts';
+import { recordSum } from './record-sum.ts';
+import type { ExactSum, SumConflict } from '../../common/schemas/study/exact-sums.ts';
+import { expectDefined } from '../../common/base/expect.ts';
 
 export type AccessRequest = {
   /** The dataset's name, optionally with a version: `letters` or `letters@2`. */
@@ -96,6 +99,11 @@ export type OpenDataset = {
   hasBudget(): Promise<boolean>;
   /** Returns true if people were withdrawn since the rows were last read or granted. A run that continues must then read them again. */
   hasLostPeople(): Promise<boolean>;
+  /**
+   * Records an exact sum that a study's run is about to add to, unless it returns a conflict with another study's.
+   * @throws Failure disk-full, no-permission.
+   */
+  recordSum(sum: ExactSum, title: string): Promise<SumConflict | null>;
   /** Records that a round of a study has begun. The rows count as used from then on, because what has been sent cannot be recalled. */
   roundBegun(round: number): void;
   /** Records that a round that used the rows has been aggregated. `sha256` is the hash of the resulting adapter. */
@@ -303,6 +311,10 @@ async function openDataset(
     },
     hasBudget: async () => await hasBudget(log, learnerOf(run ?? '')),
     hasLostPeople,
+    recordSum: async (sum, title) => {
+      const part = { dataset, run: expectDefined(run, 'run'), termsHash: expectDefined(termsHash, 'terms') };
+      return await recordSum({ ...sum, ...part, study: title }, study, { vault, log, related });
+    },
     roundBegun: (round) => {
       if (run !== null && isLearnedFrom && round > lastBegun) datasets.recordRoundBegun(run, round);
       lastBegun = Math.max(lastBegun, round);

@@ -109,6 +109,9 @@ export async function* takeCountPart(
       );
     }
     if (counts !== null && doesLeave) yield* withhold(await part.objection());
+    // Counts that are also in a sum were checked with that sum.
+    if (counts !== null && countsAlone(terms, topic, hospital) && (await part.mayBeExact?.([hospital])) === false)
+      yield* withhold('They could be subtracted from those of another study.');
     try {
       const frame =
         counts &&

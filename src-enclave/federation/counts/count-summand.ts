@@ -16,7 +16,7 @@ import type { InvitationBody } from '../../common/schemas/study/study.ts';
 import type { CountMessage } from '../../common/wire/count-messages.ts';
 import type { SumAnswer } from '../../common/wire/secure-sum.ts';
 import { maskedCopy } from '../../security/secagg/masks.ts';
-import { respond, sumMemorySchema, UnsafeQuestion } from '../../security/secagg/sum-hospital.ts';
+import { membersBehind, respond, sumMemorySchema, UnsafeQuestion } from '../../security/secagg/sum-hospital.ts';
 import { withoutSmallCounts } from './row-counts.ts';
 import { countedIn, withMissingPartsRandomised } from './test-counts.ts';
 
@@ -29,6 +29,8 @@ export type CountSummand = {
   readonly allowsIndividualResults: boolean;
   /** The journal for this topic. */
   readonly journal: Pick<Journal, 'read' | 'write'>;
+  /** Returns false if another study's sum could be subtracted from a sum of these members. */
+  readonly mayBeExact?: (members: readonly string[]) => Promise<boolean>;
 };
 
 /** `named` lists the hospitals that allow per-hospital results, as the server stated it when this hospital first contributed its counts. */
@@ -76,7 +78,11 @@ export async function answerSumQuestion(
     start: named === undefined ? model : sha256OfJson([model, named]),
     digest: sha256Hex(counts.join(' ')),
   };
-  const { memory, answer, part } = respond(summing, { round: 1, attempt, question }, known, randomBytes);
+  const response = respond(summing, { round: 1, attempt, question }, known, randomBytes);
+  const members = membersBehind(question, response);
+  if (members !== null && (await summand.mayBeExact?.(members)) === false)
+    throw new UnsafeQuestion('asked for a sum that could be subtracted from that of another study');
+  const { memory, answer, part } = response;
   await journal.write([
     Buffer.from(JSON.stringify({ ...memory, named: part === null ? known?.named : (named ?? []) })),
   ]);

@@ -80,11 +80,15 @@ export class FedSgdParticipant {
     return this.#masked ? { member: this.#masked.member } : { rows, ...(labels && { labels: [...labels] }) };
   }
 
+  exactSumIn(question: MessageOf<'step'>): ReturnType<SecureFedSgdParticipant['exactSumIn']> {
+    return this.#masked?.exactSumIn(question) ?? null;
+  }
+
   /**
    * Returns the work for a request, or null if it was meant for an earlier connection.
    * @throws Failure contribution-refused for a request that could reveal this hospital's contribution.
    */
-  taskOf(question: MessageOf<'step'>, values: NamedTensors): StepTask | null {
+  taskOf(question: MessageOf<'step'>, values: NamedTensors, isSubtractable = false): StepTask | null {
     const { round, step, isQuantised } = question;
     if (this.#masked === null) {
       const frameOf: StepTask['frameOf'] = async (answer) => {
@@ -93,7 +97,7 @@ export class FedSgdParticipant {
       };
       return { asked: { ...question, values }, frameOf };
     }
-    const task = this.#masked.taskOf(question, values);
+    const task = this.#masked.taskOf(question, values, isSubtractable);
     if (task === null) return null;
     return {
       asked: task.draw && { ...question, values, draw: task.draw },

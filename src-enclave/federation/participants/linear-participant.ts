@@ -19,6 +19,7 @@ import { checkedRows, unsafeRequest } from './secure-fedsgd-participant.ts';
 import { packSum, sumTensor, tensorOf } from '../shared/sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../shared/tensor-checks.ts';
 import { openLastingKey, type KeyJournal, type LastingKey } from './lasting-key.ts';
+import type { MayBeExact } from '../../common/schemas/study/exact-sums.ts';
 
 export type LinearOptions<Event> = {
   /** Undefined without a linear stage. The hospital then answers only the query `validation`. */
@@ -32,6 +33,7 @@ export type LinearOptions<Event> = {
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Stores a key that outlasts the connection. It is given for training in rounds. */
   readonly keyJournal?: KeyJournal | undefined;
+  readonly mayBeExact?: MayBeExact | undefined;
   /** Checks permission and computes the contribution. `takes` selects the validation rows that count; by default all do. */
   readonly contribute: (
     question: Question,
@@ -78,7 +80,7 @@ export class LinearParticipant<Event> {
     sent: NamedTensors | null,
     signal?: AbortSignal,
   ): AsyncGenerator<Event, Uint8Array | null, void> {
-    const { terms, membership, rule, validationRows, rowsSha256, contribute } = this.#options;
+    const { terms, membership, rule, validationRows, rowsSha256, contribute, mayBeExact } = this.#options;
     if (!members.some(({ id, key }) => id === this.#sender.participant && key === this.member.key)) return null;
     checkedRows(this.#masks, members, rule);
     if ((query.kind === 'validation') !== (terms === undefined))
@@ -90,9 +92,11 @@ export class LinearParticipant<Event> {
 
     // Two exact sums that differ by one hospital, or by the rows of a person who withdrew, would reveal the difference. So only the first
     // combination of hospitals and rows is answered exactly. For any other, the hospital declines sums over training rows, and uses a
-    // secret random half of its validation rows.
-    const set = sha256OfJson([members.map(({ id }) => id), await rowsSha256()]);
-    const isExact = await this.#isExact(set);
+    // secret random half of its validation rows. It does the same if another study's sum could be subtracted.
+    const ids = members.map(({ id }) => id);
+    const set = sha256OfJson([ids, await rowsSha256()]);
+    const isExact =
+      (await this.#isExact(set)) && (await mayBeExact?.(isOfValidation(query) ? 'selection' : 'linear', ids)) !== false;
     if (!isExact && !isOfValidation(query)) return encodeFrame(answer, null);
     const random = createRandom(0, createHmac('sha256', membership.own).update(set).digest('hex'));
     const takes = isExact ? undefined : Array.from({ length: validationRows }, () => random.integer(2) === 0);

@@ -33,6 +33,7 @@ import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../shared/t
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
 import { beginsAgain, notLearning } from '../../ml/training/collapse-detection.ts';
+import type { MayBeExact } from '../../common/schemas/study/exact-sums.ts';
 
 /**
  * `examples` is the number of training examples behind the adapter, which is its weight in the average. `loss` is their mean training loss.
@@ -70,6 +71,8 @@ export type ParticipantOptions<TrainingEvent> = {
   readonly linear?: LinearOptions<TrainingEvent> | null | undefined;
   /** Given for training in rounds with secure aggregation. */
   readonly summing?: SummingOptions;
+  /** Checks the sums of the linear stage and of synchronous steps against other studies. Absent if there are none to protect. */
+  readonly mayBeExact?: MayBeExact;
   /**
    * True if the coordinator echoes a final `farewell` message. Waiting for that echo ensures that a refusal of the last contribution is not
    * missed.
@@ -136,8 +139,8 @@ export class Participant<TrainingEvent> {
    * (non-finite numbers) or `transport-closed`; the signal's reason if aborted.
    */
   async *run(signal?: AbortSignal): AsyncGenerator<ParticipantEvent<TrainingEvent>, NamedTensors, void> {
-    const { id, transport } = this.#options;
-    if (this.#linear) this.#linearPart = await LinearParticipant.open(this.#linear, this.#sender);
+    const { id, transport, mayBeExact } = this.#options;
+    if (this.#linear) this.#linearPart = await LinearParticipant.open({ ...this.#linear, mayBeExact }, this.#sender);
     const joining = { ...this.#stepPart?.joining, ...(this.#linearPart && { linear: this.#linearPart.member }) };
     await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...joining }, null));
     let waitingFor = 'the coordinator to start a round';
@@ -284,7 +287,9 @@ export class Participant<TrainingEvent> {
     if (typeof train === 'function' || this.#stepPart === null)
       throw invalid('it requested a gradient, but the study trains in rounds');
     if (message.planHash !== this.#sender.planHash) throw planMismatch(this.#options.id);
-    const task = this.#stepPart.taskOf(message, this.#fitting(tensors));
+    const exact = this.#stepPart.exactSumIn(message);
+    const isSubtractable = exact !== null && (await this.#options.mayBeExact?.(exact.sum, exact.members)) === false;
+    const task = this.#stepPart.taskOf(message, this.#fitting(tensors), isSubtractable);
     if (task === null) return;
     const { round, step, steps } = message;
     const outcome: { result: StepAnswer | null } = { result: null };

@@ -36,6 +36,7 @@ import { takenRows } from '../shared/step-rows.ts';
 import { packSum, sumTensor, tensorOf } from '../shared/sum-tensor.ts';
 import type { ExpectedShapes } from '../shared/tensor-checks.ts';
 import { StepSumFormat } from '../shared/step-sum.ts';
+import type { TrainingSum } from '../../common/schemas/study/exact-sums.ts';
 
 type Question = MessageOf<'step'> & { readonly sum: StepSum };
 
@@ -173,10 +174,27 @@ export class SecureFedSgdParticipant {
   }
 
   /**
+   * Returns the sum that a request would get exact values for, or null if its rows are sampled or have noise in any case. A step takes at
+   * most half of the rows, but the steps of a shuffled epoch add up to all of them.
+   */
+  exactSumIn({ sum }: Pick<MessageOf<'step'>, 'sum'>): { sum: TrainingSum; members: readonly string[] } | null {
+    const { noise, hospitals } = this.#options;
+    if (sum === undefined || noise !== null) return null;
+    // Steps move through shuffled epochs only if the sum includes all hospitals of the study. For any other set, rows are sampled again
+    // for each request, so that subtracting two sums isolates no hospital. The hospital's secret enters both (step-gradients.ts).
+    const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
+    // Row counts are randomised if the study has a linear stage, because that stage may already have revealed the exact total of a
+    // different set of hospitals.
+    if (!isOfAll || (sum.isCount && this.#own.hasLinearStage)) return null;
+    return { sum: sum.isCount ? 'labels' : 'training', members: hospitals };
+  }
+
+  /**
    * Checks a request and returns the work for it, or null if it was meant for an earlier connection.
+   * @param isSubtractable True if another study's sum could be subtracted from an exact one, so that the rows must be sampled.
    * @throws Failure contribution-refused for a request that could reveal this hospital's contribution.
    */
-  taskOf({ sum, ...step }: MessageOf<'step'>, values: NamedTensors): Task | null {
+  taskOf({ sum, ...step }: MessageOf<'step'>, values: NamedTensors, isSubtractable = false): Task | null {
     if (sum === undefined) throw unsafeRequest('asked for a gradient without secure aggregation');
     if (step.labelOffsets && (step.labelWeights || !this.#own.hasLinearStage))
       throw unsafeRequest('sent label offsets that this study does not use');
@@ -205,7 +223,7 @@ export class SecureFedSgdParticipant {
       ...passagesIn(question),
     ]);
     const context = `${name} ${sumId(question)}`;
-    const { draw, wordsOf } = this.#work(question, { name, place, rows });
+    const { draw, wordsOf } = this.#work(question, { name, place, rows, isSubtractable });
     const frameOf: Task['frameOf'] = async (computed) => {
       const gradient = computed
         ? flatParameters(this.#format.layout, computed.gradient)
@@ -230,18 +248,14 @@ export class SecureFedSgdParticipant {
     this.#masks.hide(words, members, context);
   }
 
-  #work(question: Question, { name, place, rows }: Asked): Work {
-    const { noise, hospitals, membership, isUnattested } = this.#options;
+  #work(question: Question, { name, place, rows, isSubtractable }: Asked): Work {
+    const { noise, membership, isUnattested } = this.#options;
     const { batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
     if (noise !== null) return this.#dpSgdWork(question, name, noise);
-    // Steps move through shuffled epochs only if the sum includes all hospitals of the study. For any other set, rows are sampled again
-    // for each request, so that subtracting two sums isolates no hospital. The hospital's secret enters both (step-gradients.ts).
-    const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
-    // Row counts are randomised if the study has a linear stage, because that stage may already have revealed the exact total of a
-    // different set of hospitals.
-    const isExact = isOfAll && !(sum.isCount && this.#own.hasLinearStage);
-    const secret = isExact ? null : createHmac('sha256', membership.own).update(name).digest('hex');
-    if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
+    const isExactInStudy = this.exactSumIn(question) !== null;
+    const secret =
+      isExactInStudy && !isSubtractable ? null : createHmac('sha256', membership.own).update(name).digest('hex');
+    if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret, isExactInStudy) };
     if (batch < minRowsInSum) throw unsafeRequest(`asked for a sum over fewer than ${minRowsInSum} rows`);
     const order =
       secret ??
@@ -262,12 +276,16 @@ export class SecureFedSgdParticipant {
 
   /**
    * Returns the row counts, in total and by label. With a secret, each is randomised: it is twice the count in a random half of the rows.
+   * @param hasExactTotal True if the study reports the number of rows as exact, which it then has to be.
    */
-  #counts(rows: number, secret: string | null): Uint32Array {
+  #counts(rows: number, secret: string | null, hasExactTotal: boolean): Uint32Array {
     const counts = Uint32Array.from([rows, ...(this.#own.labels ?? [])]);
     if (secret === null) return counts;
     const random = createRandom(0, secret);
-    return counts.map((count) => Array.from({ length: count }).filter(() => random.integer(2) === 0).length * 2);
+    const sampled = counts.map(
+      (count) => Array.from({ length: count }).filter(() => random.integer(2) === 0).length * 2,
+    );
+    return hasExactTotal ? sampled.with(0, rows) : sampled;
   }
 
   #dpSgdWork({ part, isHeadOnly, sum }: Question, name: string, noise: DistributedDpSgd): Work {
@@ -305,7 +323,12 @@ export class SecureFedSgdParticipant {
 }
 
 /** `rows` holds the row count of each member, and `place` is this hospital's index among them. */
-type Asked = { readonly name: string; readonly place: number; readonly rows: readonly number[] };
+type Asked = {
+  readonly name: string;
+  readonly place: number;
+  readonly rows: readonly number[];
+  readonly isSubtractable: boolean;
+};
 
 type Work = {
   readonly draw: Draw | null;

@@ -14,6 +14,7 @@ import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
 import { maskedCopy } from '../../security/secagg/masks.ts';
 import {
+  membersBehind,
   sumMemorySchema,
   respond,
   UnsafeQuestion,
@@ -36,12 +37,14 @@ export type SummingOptions = SumRule & {
   /** The hospital's credentials, if the server is not attested or the hospitals have made their own keys. */
   readonly membership?: Membership | undefined;
   readonly isUnattested?: boolean;
+  /** Called with a sum's members before the hospital adds to it or helps to unmask it. Nothing is sent if it throws. */
+  readonly onMembers?: ((members: readonly string[]) => Promise<void>) | undefined;
 };
 
 /** Returns the options for secure aggregation, or an empty object if the study does not use it. */
 export function summingOf(
   terms: SumTerms,
-  { journal, peersSecret, membership }: Pick<SummingOptions, 'journal' | 'peersSecret' | 'membership'>,
+  { membership, ...own }: Pick<SummingOptions, 'journal' | 'peersSecret' | 'membership' | 'onMembers'>,
 ): { readonly summing?: SummingOptions } {
   const { aggregation } = terms.recipe.federation;
   if (!isSecure(aggregation)) return {};
@@ -49,7 +52,7 @@ export function summingOf(
   const isUnattested = terms.unattested !== undefined;
   const signer = isUnattested || membership?.signers ? expectDefined(membership, 'membership') : undefined;
   return {
-    summing: { ...sumRule(terms, 'training'), journal, peersSecret, clip, mostRows, membership: signer, isUnattested },
+    summing: { ...sumRule(terms, 'training'), ...own, clip, mostRows, membership: signer, isUnattested },
   };
 }
 
@@ -122,7 +125,10 @@ export class SecureParticipant {
     try {
       // The journal holds only the latest round, so an unattested server could escape its checks by replaying an earlier one.
       if (isUnattested && round < (known?.round ?? 0)) throw new UnsafeQuestion('returned to an earlier round');
-      const { memory, answer, part } = respond(hospital, { round, attempt, question }, known, randomBytes);
+      const response = respond(hospital, { round, attempt, question }, known, randomBytes);
+      const members = membersBehind(question, response);
+      if (members !== null) await this.#options.onMembers?.(members);
+      const { memory, answer, part } = response;
       this.#memory = memory;
       await journal?.write([Buffer.from(JSON.stringify(memory))]);
       return { frame: frameOf(answer, part && (await maskedCopy(part))), sent: part === null ? null : trained };

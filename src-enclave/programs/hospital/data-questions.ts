@@ -21,6 +21,7 @@ import {
   type MemberKeeper,
   type MemberQuestion,
 } from '../../common/schemas/study/known-members.ts';
+import type { RecordSum } from '../../common/schemas/study/exact-sums.ts';
 
 /** `rowsKey` can be derived only until the dataset is erased, and is for copies of the rows. */
 export type GrantedDataset = TaskDataset & { readonly rowsKey?: string | undefined };
@@ -47,6 +48,8 @@ export type DataQuestions = {
    * @throws Failure not-permitted.
    */
   readonly expectPermitted: (learning?: PrivacySpend | null) => Promise<void>;
+  /** A hospital that reads a registered dataset needs it, unless it is a simulation's. */
+  readonly recordSum?: RecordSum | undefined;
 };
 
 /** Returns a grant, encrypted for the given public key. */
@@ -82,7 +85,7 @@ export function memberQuestions(keeper: MemberKeeper): MemberQuestions {
   };
 }
 
-type Answer = Extract<ToEnclave, { kind: 'data-granted' | 'round-permitted' | 'data-refused' }>;
+type Answer = Extract<ToEnclave, { kind: 'data-granted' | 'round-permitted' | 'sum-judged' | 'data-refused' }>;
 type Waiting = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
 
 export class DataPort implements DataQuestions {
@@ -114,6 +117,12 @@ export class DataPort implements DataQuestions {
 
   expectPermitted = async (learning: PrivacySpend | null = null): Promise<void> => {
     await this.#ask({ kind: 'round-wanted', learning });
+  };
+
+  recordSum: RecordSum = async (sum) => {
+    const answer = await this.#ask({ kind: 'sum-wanted', sum });
+    if (answer.kind !== 'sum-judged') throw new TypeError('expected a sum-judged response from the parent process');
+    return answer.conflict;
   };
 
   /** Resolves once the disclosures are in the audit log. `sent` is what the process has sent so far. */

@@ -24,6 +24,7 @@ import type { Credentials, KeyedLink } from './key-exchange.ts';
 import { countContent, type Content } from './message-contents.ts';
 import type { Opened } from './open-study-resources.ts';
 import { countedRows } from './independent-rows.ts';
+import type { SumGuard } from './sum-guard.ts';
 
 type CountEvents = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
 
@@ -31,14 +32,16 @@ export class HospitalCounts {
   readonly #opened: Opened;
   readonly #counted: ReturnType<typeof countedRows>;
   readonly #gate: DisclosureGate;
+  readonly #sums: SumGuard;
   /** The latest state of each count that the server reported, to this process or an earlier one. */
   readonly #latestCounts = new Map<CountTopic, CountView>();
   readonly #warned = new Set<string>();
 
-  constructor(opened: Opened, gate: DisclosureGate) {
+  constructor(opened: Opened, gate: DisclosureGate, sums: SumGuard) {
     this.#opened = opened;
     this.#counted = countedRows(opened);
     this.#gate = gate;
+    this.#sums = sums;
   }
 
   hear(event: HospitalEvent): void {
@@ -122,6 +125,7 @@ export class HospitalCounts {
       model: modelHash,
       allowsIndividualResults,
       journal: await openJournal(folder.path, `counts-${topic}`),
+      mayBeExact: async (members: readonly string[]) => await this.#sums.mayBeExact(topic, members),
       objection: async () =>
         model.test.length < needed
           ? `The test set has fewer than ${needed} rows${leakedRows ? ' that do not overlap with the training set' : ''}.`

@@ -32,7 +32,7 @@ import { HospitalConnection, type HospitalConnectionEvent } from './hospital-con
 import { withinHours } from './within-hours.ts';
 import { FallbackWatch } from '../../workflows/runs/compute/fallback-warning.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { hospitalSite, linearHostOf } from './hospital-site.ts';
+import { effectivePrivacy, hospitalSite, linearHostOf } from './hospital-site.ts';
 import { keyExchanger, type Credentials, type KeyedLink } from './key-exchange.ts';
 import { clear } from './message-contents.ts';
 import { checkPadSupply, ownPadSizes } from './pad-supply.ts';
@@ -46,6 +46,8 @@ import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundParts } from '../../federation/local/trainer.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { SumGuard } from './sum-guard.ts';
+import { expectDefined } from '../../common/base/expect.ts';
 
 export type HospitalSurroundings = ParentServices &
   Route & {
@@ -92,6 +94,7 @@ class HospitalRun {
   readonly #result: HospitalResult;
   readonly #gate: DisclosureGate;
   readonly #swapPause: SwapPause;
+  readonly #sums: SumGuard;
   readonly #counts: HospitalCounts;
   readonly #standing: StandingWatch;
   readonly #fallback = new FallbackWatch();
@@ -114,7 +117,12 @@ class HospitalRun {
     this.#result = new HospitalResult(opened, { ...surroundings, emit: this.#show });
     this.#swapPause = new SwapPause(job);
     this.#gate = gateOf(opened, surroundings, this.#swapPause);
-    this.#counts = new HospitalCounts(opened, this.#gate);
+    this.#sums = new SumGuard(
+      opened,
+      async (sum) => await expectDefined(surroundings.data.recordSum, 'record of sums')(sum),
+      async (event) => await this.#emit(event),
+    );
+    this.#counts = new HospitalCounts(opened, this.#gate, this.#sums);
     this.#exchangeKeys = keyExchanger({
       ...opened,
       show: (view) => this.#emit({ kind: 'members', ...view }),
@@ -128,6 +136,7 @@ class HospitalRun {
     for (const { event, atMs } of await this.#folder.earlierEvents()) {
       if (event.kind === 'published') this.#lastPublished = Math.max(this.#lastPublished, event.round);
       this.#counts.hear(event);
+      this.#sums.hear(event);
       this.#swapPause.hear(event);
       this.#standing.remember(event);
       this.#status.remember(event, atMs);
@@ -214,13 +223,15 @@ class HospitalRun {
     signal: AbortSignal,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors, void> {
     const { hospital, terms } = this.#invitation;
+    const onMembers = effectivePrivacy(terms, this.#job) === null ? this.#sums.expectSafeRound : undefined;
     const participant = new Participant<LocalEvent>({
       hasFarewell: terms.flower === undefined,
       id: hospital,
       transport,
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
-      ...summingOf(terms, { journal: this.#folder.sums, peersSecret: peersSecret ?? null, membership }),
+      ...summingOf(terms, { journal: this.#folder.sums, peersSecret: peersSecret ?? null, membership, onMembers }),
+      mayBeExact: this.#sums.mayBeExact,
       ...(terms.recipe.federation.mode === 'steps'
         ? {
             train: stepAnswers(
@@ -245,6 +256,7 @@ class HospitalRun {
         texts: train,
         inputsSha256,
         journal: this.#folder.training,
+        drawOfRound: this.#sums.drawOfRound,
         withSession: (work) => this.#inTurn(work),
       },
       {
@@ -422,6 +434,7 @@ class HospitalRun {
     const atMs = Date.now();
     await this.#folder.append(event, atMs);
     this.#counts.hear(event);
+    this.#sums.hear(event);
     this.#swapPause.hear(event);
     this.#show(event, atMs);
     if (event.kind === 'evaluation') for (const warning of this.#result.takeWarnings()) await this.#emit(warning);

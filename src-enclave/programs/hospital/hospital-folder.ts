@@ -84,7 +84,7 @@ export class HospitalFolder {
   /** The key for the sums of the linear stage, in training in rounds. */
   readonly linearKey?: Journal | undefined;
   readonly responses: ResponseJournal;
-  /** The secret that the rows of each step are sampled with. A simulated study has none, so that its seed reproduces it. */
+  /** The secret that the rows of each step or round are drawn with. A simulated study has none, so that its seed reproduces it. */
   samplingSecret?: string | undefined;
   #linear: Journal;
   readonly #release: () => void;
@@ -198,8 +198,8 @@ export class HospitalFolder {
         officeKey,
         renewal,
       });
-      if (mode === 'steps' && !terms.isSimulated && !isLocked)
-        await folder.#openSamplingSecret(terms.limits !== undefined);
+      if (mode !== 'split' && !terms.isSimulated && !isLocked)
+        await folder.#openSamplingSecret(mode === 'steps' && terms.limits !== undefined);
       await folder.#store({ ...record, officeKey });
       return folder;
     } catch (error) {

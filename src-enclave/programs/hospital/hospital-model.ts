@@ -50,6 +50,7 @@ import { itemNotes } from '../../ml/tasks/spans/item-notes.ts';
 import { trainedDecoding } from '../../common/options/decoding.ts';
 import { maskingOfStudy } from '../../common/schemas/study/model-inputs.ts';
 import { otherRedactionNotes } from './other-redaction.ts';
+import { sketchRows, type RowSketches } from '../../data/rows/row-sketch.ts';
 
 export type HospitalModel = {
   /** Returns the name of the engine in use, which is empty while none is open. */
@@ -72,6 +73,8 @@ export type HospitalModel = {
   readonly evaluator: Evaluator;
   readonly inputsSha256: string;
   readonly rowsKey?: GrantedDataset['rowsKey'];
+  /** Present if the rows are a registered dataset's, whose exact sums are recorded. A virtual hospital has none. */
+  readonly sketches?: RowSketches | undefined;
   /** This hospital's contribution to the feasibility count. */
   readonly rowCounts: Uint32Array;
   /** How this hospital's copy of the model redacts new texts: as the terms say, or else as its own texts were redacted. */
@@ -94,7 +97,7 @@ async function rowsOf(
   kept: KeptRows | null,
   { task, labels, form, patientLevel }: StudyTerms['recipe'],
   { openData, refusals }: Pick<DataQuestions, 'openData' | 'refusals'>,
-): Promise<GrantedDataset> {
+): Promise<GrantedDataset & Pick<HospitalModel, 'sketches'>> {
   const labelOf = new Map(Object.entries(own.labelMap ?? {}));
   if (own.dataset === null) {
     const choices = { ...own, task, form, patientLevel, labels: labels.length > 0 ? labels : null };
@@ -113,7 +116,9 @@ async function rowsOf(
       studyTask: task,
     });
   const labelled = withLabels(inForm(dataset, form), labels.length > 0 ? labels : undefined, labelOf);
-  return { ...(patientLevel ? joinPatientExamples(labelled) : labelled), rowsKey: dataset.rowsKey };
+  // The sketches are of the stored rows, so that no setting in the terms can make the same rows look different.
+  const sketches = own.rows === null ? sketchRows(dataset) : undefined;
+  return { ...(patientLevel ? joinPatientExamples(labelled) : labelled), rowsKey: dataset.rowsKey, sketches };
 }
 
 /** Where models are stored on this computer, and which engine runs them. */
@@ -316,6 +321,7 @@ async function rowsFor(
     rowCounts: rowCounts(examples, asked.length),
     inputsSha256,
     rowsKey: dataset.rowsKey,
+    sketches: dataset.sketches,
     masking: terms.redactsInputs === undefined ? dataset.masking : maskingOfStudy(terms),
     notes: [
       ...describeLabelCounts(suppressed(summariseLabels(dataset.labels, all))),

@@ -41,6 +41,7 @@ relay.onOther((message) => {
       return checkServer();
     case 'data-granted':
     case 'round-permitted':
+    case 'sum-judged':
     case 'data-refused':
       return data.take(message);
     case 'engine-answered':

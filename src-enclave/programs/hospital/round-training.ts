@@ -11,6 +11,12 @@ import { readTrainingPosition, writeTrainingPosition } from '../../ml/training/t
 import { Trainer, type TrainerSnapshot } from '../../ml/training/trainer.ts';
 import { trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
 import type { RunRound } from '../../federation/local/trainer.ts';
+import { createRandom } from '../../common/base/random.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import { sha256Hex } from '../../common/base/digest.ts';
+
+/** With `isResampled`, a round draws its rows with replacement. Otherwise the secret only determines their order. */
+export type RoundDraw = { readonly secret: string; readonly isResampled: boolean };
 
 type RoundTrainingOptions = {
   readonly layout: ParameterLayout;
@@ -18,6 +24,8 @@ type RoundTrainingOptions = {
   /** The SHA-256 hash of the texts in their order. A checkpoint made with other texts is not resumed. */
   readonly inputsSha256: string;
   readonly journal: Journal;
+  /** Called for each round without differential privacy. If there is no draw, the order of the rows follows from the seed alone. */
+  readonly drawOfRound?: () => Promise<RoundDraw | null>;
   /** Runs one piece of work with a model session. If hospitals take turns, it first waits for this hospital's turn. */
   readonly withSession: <T>(
     work: (session: ModelSession) => AsyncGenerator<T, Trainer, void>,
@@ -38,6 +46,13 @@ function wasAnswered(
   throw failureFor('not-permitted', 'roundRequestedTwice', { round: String(round), latest: String(found.round) });
 }
 
+/** Returns as many rows as there are texts, so that the round's steps and weight stay the same. */
+function drawRows(texts: readonly EncodedText[], { secret, isResampled }: RoundDraw, round: number) {
+  const random = createRandom(0, secret, round);
+  if (!isResampled) return random.shuffle([...texts]);
+  return texts.map(() => expectDefined(texts[random.integer(texts.length)], 'text'));
+}
+
 export function journalledRound<Event>(
   options: RoundTrainingOptions,
   events: {
@@ -49,8 +64,11 @@ export function journalledRound<Event>(
     ) => AsyncGenerator<Event, void, void>;
   },
 ): RunRound<Event> {
-  const { layout, texts, inputsSha256, journal, withSession } = options;
+  const { layout, journal, withSession, drawOfRound } = options;
   return async function* ({ round, adapter, options: chosen }, signal) {
+    const draw = chosen.privacy ? null : await drawOfRound?.();
+    const texts = draw ? drawRows(options.texts, draw, round) : options.texts;
+    const inputsSha256 = draw?.isResampled ? sha256Hex(`resampled ${options.inputsSha256}`) : options.inputsSha256;
     const base = adapterHash(adapter);
     const entry = await journal.read();
     const found = entry === null ? null : readTrainingPosition(entry.bytes);

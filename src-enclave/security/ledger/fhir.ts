@@ -84,6 +84,7 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'office.trusted': ['network', 'U'],
   'member.forgotten': ['network', 'D'],
   'identity.replaced': ['network', 'U'],
+  'sum.recorded': ['network', 'C'],
   'labels.confirmed': ['activity', 'U'],
   'study.paused': ['network', 'U'],
   'study.resumed': ['network', 'U'],

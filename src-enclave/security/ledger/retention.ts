@@ -13,7 +13,7 @@ type RetentionPlan = Omit<Retention, 'kind' | 'signature'>;
  * Selects the oldest segments whose entries are all before `beforeMs`, or returns null if there are none. It keeps the open segment, and
  * everything from each of these onwards:
  * - the newest segment with a withdrawal, because that entry shows that older stored data lacks it;
- * - the first segment with a withdrawal or erasure that can be applied again after a restore (registry/history);
+ * - the first segment with a withdrawal, erasure or exact sum that can be applied again after a restore (registry/history);
  * - the first segment that records a privacy budget or spending from one (registry/privacy-account.ts).
  */
 export async function planRetention(
@@ -63,7 +63,8 @@ function isRepeatableWithdrawal({ event }: AuditRecord): boolean {
   if (event.action === 'records.withdrawn') return event.hashes?.['attachment'] !== undefined;
   const { withdrawals = 0, decisions = 0 } = event.counts ?? {};
   return (
-    ['dataset.removed', 'consent.withdrawn', 'decisions.recorded'].includes(event.action) || withdrawals + decisions > 0
+    ['dataset.removed', 'consent.withdrawn', 'decisions.recorded', 'sum.recorded'].includes(event.action) ||
+    withdrawals + decisions > 0
   );
 }
 

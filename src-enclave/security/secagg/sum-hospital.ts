@@ -133,6 +133,16 @@ export function respond(
   return { memory: { ...memory, answered: [...memory.answered, asked], ...opening }, answer, part };
 }
 
+/**
+ * Returns the members of the sum that a response adds to or helps to unmask, or null if it does neither. The server can still leave out
+ * hospitals after their masked inputs, so the members are known for certain only when the hospitals agree on them.
+ */
+export function membersBehind(question: SumQuestion, { memory, answer }: Response): readonly string[] | null {
+  if (answer.kind === 'forgotten' || question.kind === 'keys' || question.kind === 'shares') return null;
+  if (question.kind !== 'masked') return question.counted;
+  return questionOf(memory, 'shares').ring.filter((id) => !question.absent.includes(id));
+}
+
 const noProof = Buffer.alloc(32).toString('base64');
 
 const numbersOf = ({ mostRows, usual }: Of<'masked'>): string => statementOf(mostRows, usual);

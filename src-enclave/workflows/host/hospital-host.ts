@@ -38,6 +38,7 @@ import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import { grantJson } from '../../security/storage/key-grant.ts';
 import type { MemberKeeper } from '../../common/schemas/study/known-members.ts';
 import type { FetchedOffers } from '../../common/schemas/study/consortium.ts';
+import type { RecordSum } from '../../common/schemas/study/exact-sums.ts';
 
 const endMs = 10_000;
 const ownProgram = fileURLToPath(ownModule(import.meta.url, '../../programs/hospital/hospital-process.ts', 'hospital'));
@@ -69,6 +70,8 @@ export type DataKeeper = {
    * @throws Failure not-permitted.
    */
   readonly expectPermitted: (learning: PrivacySpend | null) => void | Promise<void>;
+  /** Absent in a simulation, whose sums stay on this computer. */
+  readonly recordSum?: RecordSum;
 };
 
 /** Encrypts the key of the study's folder for the enclave process. The grant holds null if the stored data is not open. */
@@ -281,6 +284,11 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
           await data().expectPermitted(message.learning);
           return { kind: 'round-permitted' };
         });
+      case 'sum-wanted':
+        return await answered(async () => ({
+          kind: 'sum-judged',
+          conflict: await expectDefined(data().recordSum, 'record of sums')(message.sum),
+        }));
       case 'engine-asked':
         return await computed(message.call, message.request);
       case 'disclosing':

@@ -9,6 +9,7 @@ import { RemoteFailure } from '../../common/ipc/contract.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { startHospital, type HospitalProcess, type HospitalProcessOptions } from './hospital-host.ts';
+import type { RecordSum } from '../../common/schemas/study/exact-sums.ts';
 
 const watchMs = 1000;
 
@@ -29,6 +30,7 @@ export type Permit = {
   readonly begin: () => Promise<void>;
   readonly grantTo: (publicKey: string) => Promise<string>;
   readonly ask: (question: PermitQuestion) => Promise<PermitAnswer>;
+  readonly recordSum: RecordSum;
   readonly hasStatesAtServer: () => Promise<boolean>;
   readonly end: (how: 'done' | 'cancelled' | 'failed') => Promise<void>;
 };
@@ -152,6 +154,7 @@ export class PermittedHospital implements HospitalProcess {
           watching ??= watch();
           return sealed;
         },
+        recordSum: async (sum) => await permit.recordSum(sum),
         expectPermitted: async (learning) => {
           if ((await ask(learning)) === 'go-on') return;
           readAgain();

@@ -17,6 +17,8 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { modelOnlyFile } from '../../security/storage/backup-models.ts';
 import { hiddenStatesFolder, maybeAtServer } from '../../security/storage/sent-states.ts';
 import { eventsOfFolder } from '../../security/storage/study-events.ts';
+import type { ExactSum, SumConflict } from '../../common/schemas/study/exact-sums.ts';
+import { expectDefined } from '../../common/base/expect.ts';
 
 export const runNameFile = 'run-name';
 
@@ -112,6 +114,12 @@ export class StudyPermit implements Permit {
     const isStale = await dataset.hasLostPeople();
     await dataset.expectPermitted(isStale ? undefined : this.#use.isCompared ? null : learning);
     return isStale ? 'read-again' : 'go-on';
+  }
+
+  async recordSum(sum: ExactSum): Promise<SumConflict | null> {
+    // The process that holds this permit was restarted, so the dataset must be opened again.
+    if (this.#dataset === null) await this.begin();
+    return await expectDefined(this.#dataset, 'dataset').recordSum(sum, this.#use.terms.title);
   }
 
   async hasStatesAtServer(): Promise<boolean> {

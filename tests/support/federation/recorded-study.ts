@@ -40,6 +40,7 @@ import { writeTinyModel } from '../tiny-model.ts';
 import { deriveFolderKey } from '../../../src-enclave/common/base/sealed-folders.ts';
 import { onlyStatedProtections } from '../stated-protections.ts';
 import { wordsOf } from '../command-words.ts';
+import type { DataQuestions } from '../../../src-enclave/programs/hospital/data-questions.ts';
 
 export type StudyToRecord = {
   readonly folder: string;
@@ -56,7 +57,11 @@ export type StudyToRecord = {
   readonly ash?: object;
   /** The server's clock, which decides when deadlines pass. */
   readonly clock?: Clock;
+  readonly storedOf?: StoredOf;
 };
+
+/** Returns a hospital's identity and its record of sums. Its rows then count as a registered dataset. */
+type StoredOf = (hospital: string) => Pick<DataQuestions, 'member' | 'recordSum'>;
 
 type Server = { readonly connectAs: (hospital: string) => Connect; readonly log: readonly unknown[] };
 
@@ -219,17 +224,22 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
       confirmsLabels: options.confirmsLabels,
     };
   };
-  return await serveRecordedStudy(folder, jobOf, options.clock);
+  return await serveRecordedStudy(folder, jobOf, options.clock, options.storedOf);
 }
 
 /**
  * Starts the server of the study in the subfolder `study`.
  * @param jobOf Returns a hospital's `data`, and any other changes to its job.
  */
-export async function serveRecordedStudy(folder: string, jobOf: (hospital: string) => object, clock = systemClock) {
+export async function serveRecordedStudy(
+  folder: string,
+  jobOf: (hospital: string) => object,
+  clock = systemClock,
+  storedOf?: StoredOf,
+) {
   const files = readStudyFiles(join(folder, 'study'));
   const { terms } = files;
-  const isReal = !terms.isSimulated;
+  const isReal = !terms.isSimulated || storedOf !== undefined;
   const sent = recordFrames();
   mkdirSync(join(folder, 'server'));
   const { connectAs, log: serverLog } = await (terms.flower ? openFlower : openOwnServer)(folder, files, clock);
@@ -261,6 +271,8 @@ export async function serveRecordedStudy(folder: string, jobOf: (hospital: strin
       folderKey: async () => deriveFolderKey(Buffer.alloc(32), hospital),
       openData: async () => await loadChosenData({ ...job.data, form: terms.recipe.form, labels: null }),
       expectPermitted: async () => await Promise.resolve(),
+      recordSum: async () => await Promise.resolve(null),
+      ...storedOf?.(hospital),
     };
     await runHospital(isReal ? { ...job, data: { ...job.data, data: null, dataset: 'wards' } } : job, {
       loadFlower: async () => (await import('../../../src-enclave/programs/hospital/flower-link.ts')).FlowerLink,

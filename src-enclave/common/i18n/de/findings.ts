@@ -188,6 +188,8 @@ export const remarks = {
   'message-refused': 'Der Server hat die Nachricht eines Krankenhauses abgelehnt und nicht verwendet.',
   'counts-withheld':
     'Dieses Krankenhaus hat der Studie seine Zahlen oder seine eigenen Ergebnisse nicht gesendet, weil sie zu viel verraten könnten.',
+  'sum-not-exact':
+    'Dieses Krankenhaus hat zu einer Summe keine exakten Werte beigetragen, weil sich die Summe einer anderen Studie über dieselben Patienten davon abziehen ließe.',
   'consent-refused':
     'Laut den Daten haben einige der enthaltenen Patienten die Einwilligung verweigert. Klären Sie das mit Ihrer datenverantwortlichen Person.',
   'rows-restricted':

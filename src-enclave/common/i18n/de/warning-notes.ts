@@ -16,4 +16,12 @@ export const warningNotes = {
     'Das Schlüsselbuch hat noch {{left, bytes}}, aber diese Studie braucht möglicherweise {{needed, bytes}}. Bitten Sie die Studienleitung rechtzeitig um ein weiteres.',
   'pad-book-declines':
     'Das Schlüsselbuch hat noch {{left, bytes}}, aber diese Studie braucht möglicherweise {{needed, bytes}}. Dieses Krankenhaus lehnt daher die lineare Stufe ab, und die ganze Studie kann deutlich ungenauer werden. Informieren Sie die Studienleitung.',
+  'sum-linear-members': '$t(failures.sumOtherMembers) $t(failures.sumLinear) $t(failures.sumMembersRemedy)',
+  'sum-linear-rows': '$t(failures.sumOtherRows) $t(failures.sumLinear) $t(failures.sumRowsRemedy)',
+  'sum-counts-members': '$t(failures.sumOtherMembers) $t(failures.sumCounts) $t(failures.sumMembersRemedy)',
+  'sum-counts-rows': '$t(failures.sumOtherRows) $t(failures.sumCounts) $t(failures.sumRowsRemedy)',
+  'sum-halved-members': '$t(failures.sumOtherMembers) $t(failures.sumHalved)',
+  'sum-halved-rows': '$t(failures.sumOtherRows) $t(failures.sumHalved)',
+  'sum-sampled-members': '$t(failures.sumOtherMembers) $t(failures.sumSampled)',
+  'sum-sampled-rows': '$t(failures.sumOtherRows) $t(failures.sumSampled)',
 };

@@ -176,6 +176,8 @@ export const remarks = {
   'message-refused': 'The server rejected a hospital’s message, and did not use it.',
   'counts-withheld':
     'This hospital withheld its counts or its own results from the study, because sending them could reveal too much.',
+  'sum-not-exact':
+    'This hospital added no exact values to a sum, because the sum of another study over the same patients could be subtracted from it.',
   'consent-refused':
     'According to the data, some patients in it have refused consent. Check this with your data steward.',
   'rows-restricted': 'The data marks some of its rows as restricted. Check this with your data steward.',

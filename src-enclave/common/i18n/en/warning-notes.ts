@@ -14,4 +14,12 @@ export const warningNotes = {
     'The pad book has {{left, bytes}} left, but this study may need {{needed, bytes}}. Ask the study office for another one in time.',
   'pad-book-declines':
     'The pad book has {{left, bytes}} left, but this study may need {{needed, bytes}}. This hospital therefore declines the linear stage, and the whole study may be much less accurate. Tell the study office.',
+  'sum-linear-members': '$t(failures.sumOtherMembers) $t(failures.sumLinear) $t(failures.sumMembersRemedy)',
+  'sum-linear-rows': '$t(failures.sumOtherRows) $t(failures.sumLinear) $t(failures.sumRowsRemedy)',
+  'sum-counts-members': '$t(failures.sumOtherMembers) $t(failures.sumCounts) $t(failures.sumMembersRemedy)',
+  'sum-counts-rows': '$t(failures.sumOtherRows) $t(failures.sumCounts) $t(failures.sumRowsRemedy)',
+  'sum-halved-members': '$t(failures.sumOtherMembers) $t(failures.sumHalved)',
+  'sum-halved-rows': '$t(failures.sumOtherRows) $t(failures.sumHalved)',
+  'sum-sampled-members': '$t(failures.sumOtherMembers) $t(failures.sumSampled)',
+  'sum-sampled-rows': '$t(failures.sumOtherRows) $t(failures.sumSampled)',
 } as const;

@@ -71,6 +71,7 @@ export const auditActions = [
   'privacy.spent',
   'contribution.sent',
   'counts.sent',
+  'sum.recorded',
   'responses.counted',
   'model.received',
   'adapter.exported',

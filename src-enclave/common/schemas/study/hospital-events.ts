@@ -25,6 +25,7 @@ import { failureSchema } from '../results/run-record.ts';
 import { warningCodeSchema } from '../results/warning-code.ts';
 import { memberQuestionSchema } from './known-members.ts';
 import { fetchedOffersSchema } from './consortium.ts';
+import { exactSumSchema, sumConflictSchema } from './exact-sums.ts';
 
 /** The terminal prints these messages, so their length is not limited. */
 const wholeFailureSchema = failureSchema.extend({ detail: z.string() });
@@ -203,6 +204,8 @@ export const toEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('data-granted'), sealed: z.string() }),
   /** The reply to `round-wanted` and `disclosing` that lets the process go ahead. */
   z.object({ kind: z.literal('round-permitted') }),
+  /** The reply to `sum-wanted`. Without a conflict, the sum is on record. */
+  z.object({ kind: z.literal('sum-judged'), conflict: sumConflictSchema.nullable() }),
   /** Refuses the pending request and gives the reason. */
   z.object({ kind: z.literal('data-refused'), failure: wholeFailureSchema }),
   z.object({ kind: z.literal('engine-answered'), call: z.int(), answer: z.unknown() }),
@@ -255,6 +258,8 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('offers-fetched'), fetched: fetchedOffersSchema }),
   /** Asks for permission to train a round. `learning` is what the round charges to the privacy budget, or null without DP-SGD. */
   z.object({ kind: z.literal('round-wanted'), learning: privacySpendSchema.nullable() }),
+  /** Asks whether exact values may be added to a sum. */
+  z.object({ kind: z.literal('sum-wanted'), sum: exactSumSchema }),
   /** A request to an engine that the parent process runs. `src-enclave/ml/engine/remote/messages.ts` defines the requests and replies. */
   z.object({ kind: z.literal('engine-asked'), call: z.int(), request: z.unknown() }),
   timedEventSchema.extend({ kind: z.literal('event'), isReplayed: z.literal(true).optional() }),

@@ -27,6 +27,7 @@ import {
 import { consentOfRun, keepRunConsent } from '../consent/run-consent.ts';
 import { runConsentSchema } from '../../../common/schemas/datasets/consent-share.ts';
 import { datedReadingSchema, storedReadings, storeReadings } from '../consent-sources/kept-consent.ts';
+import { storedSums, storedSumSchema, storeSum } from './stored-sums.ts';
 
 const list = <Item extends z.ZodType>(item: Item) => z.array(item).readonly();
 
@@ -71,6 +72,7 @@ export const changeSchema = z
     withdrawnPermissions: list(z.object({ id: z.string(), atMs: z.number() })),
     uses: list(useSchema),
     stopped: list(stopSchema),
+    sums: list(storedSumSchema),
     /** The runs whose DP noise keys must be deleted. */
     secretsDue: list(z.string()),
     /** A certificate that is signed together with the position of this change's audit entry. */
@@ -98,6 +100,7 @@ export function applyChange(vault: Vault, change: Change, entry: AuditEntry, sig
     if (records.find(id)?.kind === 'consent') records.withdrawConsent(id, atMs);
   for (const use of change.uses ?? []) applyUse(vault, datasets, use);
   for (const { run, certificate } of change.stopped ?? []) datasets.stopRun(run, certificate);
+  for (const sum of change.sums ?? []) storeSum(vault, sum);
   for (const run of change.secretsDue ?? []) datasets.setSecrets(run, 'due');
   for (const signed of change.certificates ?? []) keepCertificate(vault, signed, 'ignore');
   if (change.issued) keepCertificate(vault, signCertificate(change.issued, entry, signer), 'replace');
@@ -201,6 +204,7 @@ export function snapshotOf(vault: Vault) {
       [],
       stopSchema,
     ),
+    sums: storedSums(vault),
     certificates: listCertificates(vault),
   } satisfies Change;
 }

@@ -217,6 +217,7 @@ export const activity: Translation<typeof english> = {
       'members-confirmed': 'Mitgliedercode bestätigt',
       'office-trusted': 'Der Studienleitung ohne Mitgliedercode vertraut',
       'member-forgotten': 'Bekanntes Krankenhaus vergessen',
+      'sum-recorded': 'Mitglieder einer exakten Summe vermerkt',
       'identity-replaced': 'Identität dieses Krankenhauses ersetzt',
       'labels-confirmed': 'Labels für eine Studie bestätigt',
       'study-paused': 'Studie angehalten',

@@ -210,6 +210,7 @@ export const activity = {
       'members-confirmed': 'Members’ code confirmed',
       'office-trusted': 'Chose to trust the study office instead of comparing the members’ code',
       'member-forgotten': 'Known hospital forgotten',
+      'sum-recorded': 'Members of an exact sum recorded',
       'identity-replaced': 'This hospital’s identity replaced',
       'labels-confirmed': 'Labels confirmed for a study',
       'study-paused': 'Study paused',
