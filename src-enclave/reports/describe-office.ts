@@ -94,12 +94,16 @@ const commands: Readonly<Partial<Record<Action['kind'], string>>> = {
   resume: 'To resume it, run cloister office resume.',
   invite: 'To invite another hospital, run cloister invite.',
   end: 'To end the study, run cloister office end.',
+  continue: 'To continue from the last model with the remaining hospitals, run cloister office continue.',
 };
 
-/** Lists the commands with which the office can go on, if the study is waiting for its decision. */
+/** Lists the commands with which the office can go on, if the study is waiting for its decision or can be continued. */
 export function describeChoices({ state, cause, actions }: OfficeAccount): readonly string[] {
-  if (state !== 'blocked' && state !== 'paused' && cause.kind !== 'decision') return [];
-  const offered = actions.filter(({ kind }) => kind !== 'invite' || state === 'blocked');
+  const isWaiting = state === 'blocked' || state === 'paused' || cause.kind === 'decision';
+  const offered = actions.filter(({ kind }) =>
+    isWaiting ? kind !== 'invite' || state === 'blocked' : kind === 'continue',
+  );
+  if (!isWaiting && offered.length === 0) return [];
   return [offered.flatMap((action) => [commands[action.kind] ?? [], sayEffect(action, 'en')].flat()).join(' ')];
 }
 

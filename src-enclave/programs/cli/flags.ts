@@ -69,6 +69,10 @@ const furtherStudyGroup: FlagGroup = [
     'an earlier study, whose office key and hospitals this one keeps; without --server, it is submitted to the same server',
   ],
   byFileFlag,
+  [
+    '--other-patients',
+    'keep the linear stage and the pooled results although the hospitals differ, because they bring other patients',
+  ],
 ];
 
 export const studyFlags = groupsOf(commandOptions.study).toSpliced(

@@ -282,6 +282,7 @@ export const officeExamples: Examples = [
   ['office pause pilots/pairs'],
   ['office resume pilots/pairs'],
   ['office end pilots/pairs'],
+  ['office continue pilots/pairs'],
   ['office free pilots/pairs --hospital ash'],
   ['office policy pilots/pairs --policy newer.json'],
   ['office offer pilots/sepsis'],

@@ -11,7 +11,13 @@ import { rename } from '../../common/base/rename.ts';
 import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { OfficeJob } from '../../common/schemas/study/hospital-job.ts';
-import { officeViewSchema, reportFiles, type OfficeRound, type OfficeView } from '../../common/schemas/study/office.ts';
+import {
+  finalModelName,
+  officeViewSchema,
+  reportFiles,
+  type OfficeRound,
+  type OfficeView,
+} from '../../common/schemas/study/office.ts';
 import type { OfficeFolder } from '../../federation/server/office-folder.ts';
 import { factsOfTerms, savePublishedModel } from '../../workflows/runs/folder/run-adapter.ts';
 import { unpackModel, fineTuningIn, keptRoundIn } from '../../ml/training/linear/published-model.ts';
@@ -128,7 +134,7 @@ export class OfficeResults {
   /** Copies the last adapter to a path that does not depend on the number of rounds. A link would need privileges on Windows. */
   async #copyFinalModel({ completed, counts = [] }: OfficeView): Promise<void> {
     const last = completed.findLast(({ hasAdapter }) => hasAdapter);
-    const folder = this.#pathOf('final');
+    const folder = join(this.#folder, finalModelName(this.#study.terms));
     if (last === undefined || existsSync(folder)) return;
     const part = `${folder}.part`;
     await rm(part, { recursive: true, force: true });

@@ -48,6 +48,7 @@ import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
 import { units } from './units.ts';
+import { continuation } from './continuation.ts';
 import { warningNotes } from './warning-notes.ts';
 import { additions, revisionNotes } from './additions.ts';
 
@@ -98,6 +99,7 @@ export const de: Texts<Catalogue> = {
   machineChecks,
   networkChecks,
   noise,
+  continuation,
   notes: { ...notes, ...warningNotes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,

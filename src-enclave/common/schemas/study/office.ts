@@ -168,6 +168,10 @@ export type OfficeTask = z.infer<typeof officeTaskSchema>;
 /** The file names of the reports, which are written to the study's results once it has ended. */
 export const reportFiles = { en: 'report.html', de: 'report-de.html' } as const;
 
+/** Returns the name of the folder, among the study's results, that holds its last model once it has ended. */
+export const finalModelName = ({ isSimulated }: { readonly isSimulated: boolean }): string =>
+  isSimulated ? 'SIMULATED-final' : 'final';
+
 /** What the study office knows about its study without contacting the server. */
 export const officeStudySchema = z.object({
   study: z.string(),

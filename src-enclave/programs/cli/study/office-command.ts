@@ -17,7 +17,7 @@ import { offerAgain } from './offer-command.ts';
 import { changeOfficePassphrase, officePassphrase } from './office-passphrase.ts';
 import { runHospital } from './run-hospital-process.ts';
 import type { OfficeAccount } from '../../../common/schemas/study/account/account-types.ts';
-import { accountOf } from '../../../common/schemas/study/account/study-account.ts';
+import { accountOf, can } from '../../../common/schemas/study/account/study-account.ts';
 import { pendingCount, resultsFirst } from '../../../common/schemas/study/counts.ts';
 import type { StudyTerms } from '../../../common/schemas/study/study.ts';
 import { countLines } from '../../../reports/describe-counts.ts';
@@ -30,7 +30,7 @@ import { sayStages } from '../../../common/i18n/stage-messages.ts';
 
 /** @throws Failure option-invalid. */
 function orderOf(
-  action: Exclude<OfficeAction, 'passphrase' | 'offer'>,
+  action: Exclude<OfficeAction, 'passphrase' | 'offer' | 'continue'>,
   given: GivenFlags,
   nowMs: number,
 ): OfficeOrder | null {
@@ -73,6 +73,7 @@ const done: Readonly<Record<Exclude<OfficeOrder['kind'], 'end'>, string>> = {
 export async function runOfficeCommand(action: OfficeAction, folder: string, asked: Invocation): Promise<void> {
   if (action === 'passphrase') return await changeOfficePassphrase(folder, asked);
   if (action === 'offer') return await offerAgain(folder, asked);
+  if (action === 'continue') return await (await import('./continue-command.ts')).continueAfterDeparture(folder, asked);
   const { given, isJson, context, say, tell, print } = asked;
   const order = orderOf(action, given, context.nowMs());
   const known: { view?: OfficeView; terms?: StudyTerms; report?: string; invitation?: string } = {};
@@ -154,5 +155,6 @@ function closingLines(
   if (order?.kind === 'end' || (order?.kind !== 'free' && order !== null && pendingCount(view.counts))) return now;
   if (order !== null) return [done[order.kind], ...now];
   // `cloister office follow` has already printed each round, so only the last line of the description is shown for it.
-  return describeStudy(view, account, saved).slice(action === 'follow' ? -1 : 0);
+  const lines = describeStudy(view, account, saved).slice(action === 'follow' ? -1 : 0);
+  return action === 'result' && can(account, 'continue') ? [...lines, ...describeChoices(account)] : lines;
 }

@@ -1,6 +1,14 @@
 // Declares the actions of `cloister office` and their flags. They are the requests that a study office can send to its running server.
 
-import { byFileFlag, officeKeyGroup, output, type Flag, type FlagGroup } from '../flags.ts';
+import {
+  allowWithdrawnFlag,
+  byFileFlag,
+  officeKeyGroup,
+  output,
+  passphraseFlag,
+  type Flag,
+  type FlagGroup,
+} from '../flags.ts';
 import { invitedDays } from '../../../common/schemas/study/invited-days.ts';
 
 const usual: readonly FlagGroup[] = [officeKeyGroup, output];
@@ -24,6 +32,12 @@ const offer: readonly FlagGroup[] = [
   ...usual,
 ];
 
+const further: readonly FlagGroup[] = [
+  ['Options:', ['--out <dir>', 'folder to create', 'the study folder’s name with -continued']],
+  ['Withdrawal check:', passphraseFlag, allowWithdrawnFlag],
+  ...offer,
+];
+
 const aStudy = { '<folder>': 'study folder created by cloister study' };
 
 export const officeCommands = [
@@ -35,6 +49,7 @@ export const officeCommands = [
   ['pause', 'pause the study after the work in progress', usual, aStudy],
   ['resume', 'resume a paused study, or start training after the feasibility check', usual, aStudy],
   ['end', 'end the study at the last completed round, or cancel it after the feasibility check', usual, aStudy],
+  ['continue', 'after a departure, start a further study of the others from the last model', further, aStudy],
   ['free', 'free a hospital’s place and revoke its earlier invitations', hospital, aStudy],
   ['policy', 'renew the attestation policy without sending new invitations', policy, aStudy],
   ['offer', 'submit a further study to the consortium’s server again, with new offers', offer, aStudy],

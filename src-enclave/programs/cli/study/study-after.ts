@@ -2,12 +2,7 @@
 
 import { Failure } from '../../../common/base/failure.ts';
 import { flagsOfOptions, optionsOfTerms } from '../../../common/schemas/study/study-options.ts';
-import {
-  readOfficeFolder,
-  unlocked,
-  writeForOperator,
-  type OfficeFolder,
-} from '../../../federation/server/office-folder.ts';
+import { readOfficeFolder, unlocked, type OfficeFolder } from '../../../federation/server/office-folder.ts';
 import { serverOfConsortium } from '../../../workflows/studies/further-study.ts';
 import type { Invocation } from '../invocation.ts';
 import { optionalText, readPolicy } from '../read-flags.ts';
@@ -26,6 +21,8 @@ export async function earlierStudy(asked: Invocation) {
   const isSubmitted = named !== null && given['server'] === undefined;
   if (!isSubmitted && given['byFile'] !== undefined)
     throw new Failure('option-invalid', '--by-file requires --after, and cannot be combined with --server.');
+  if (named === null && given['otherPatients'] === true)
+    throw new Failure('option-invalid', '--other-patients requires --after.');
   if (named === null) return null;
   if (given['plainOfficeKey'] === true)
     throw new Failure(
@@ -45,16 +42,13 @@ export async function earlierStudy(asked: Invocation) {
 }
 
 /** Submits a study that has just been created. @throws Failure, whose message says how to try again. */
-export async function submit(
-  folder: OfficeFolder,
-  { server, policy }: { readonly server: string; readonly policy: string },
-  passphrase: string[],
-  asked: Invocation,
-): Promise<Offered> {
-  await writeForOperator(folder, server, policy);
+export async function submit(folder: OfficeFolder, passphrase: string[], asked: Invocation): Promise<Offered> {
   return await offerStudy(folder.path, passphrase, asked).catch((error: unknown) => {
     if (!(error instanceof Failure)) throw error;
     const again = `The study was created, but is not on the server. To try again, run: cloister office offer ${shellWord(folder.path)}`;
     throw new Failure(error.code, `${error.message} ${again}`, { cause: error });
   });
 }
+
+export const followHint = (path: string): string =>
+  `To follow the study and download its results, run: cloister office follow ${shellWord(path)}`;

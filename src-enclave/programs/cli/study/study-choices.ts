@@ -192,6 +192,7 @@ type PlannedStudy = {
  * Turns the flags of `cloister study` into the study's settings, with a resolved recipe.
  * @param namedLabels Replaces `--labels`, which cannot express a label that contains a comma.
  * @param givenForm Replaces `--schema` in the app, which has no paths.
+ * @param omitsLinearStage True if the hospitals would refuse its sums (further-study.ts).
  * @throws Failure option-invalid, model-missing.
  */
 export async function planStudy(
@@ -199,6 +200,7 @@ export async function planStudy(
   context: Machine,
   namedLabels?: readonly string[],
   givenForm?: FormChoice,
+  omitsLinearStage = false,
 ): Promise<PlannedStudy> {
   const { storeRoot } = context;
   const folder = optionalText(flags, 'like');
@@ -264,7 +266,13 @@ export async function planStudy(
     storeRoot,
     ...(training.from !== null && { from: training.from }),
   };
-  const { recipe, proposal } = await resolveStudyRecipe({ ...training, classes: labels, form, federation });
+  const { recipe, proposal } = await resolveStudyRecipe({
+    ...training,
+    headFirst: training.headFirst && !omitsLinearStage,
+    classes: labels,
+    form,
+    federation,
+  });
   if (hasDefaultEpsilon) expectEpsilonUseful({ ...study, recipe }, chosen.recommended);
   const together = recipe.federation?.steps ? 'steps' : 'rounds';
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));

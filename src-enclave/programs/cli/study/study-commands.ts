@@ -49,9 +49,9 @@ import { identifierOf, nameProblem, tidyName } from '../../../common/schemas/stu
 import { padSizesOf, statedRows } from '../../../ml/recipe/pad-need.ts';
 import { formatCount } from '../../../reports/format.ts';
 import { shellWord } from '../train/run-to-end.ts';
-import { earlierStudy, submit } from './study-after.ts';
+import { earlierStudy, followHint, submit } from './study-after.ts';
 import { byFileFlag, describeOffered } from './offer-command.ts';
-import { furtherChoices } from '../../../workflows/studies/further-study.ts';
+import { furtherChoices, planOnSamePatients } from '../../../workflows/studies/further-study.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -83,11 +83,17 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     after: _after,
     byFile: _byFile,
     fullTerms,
+    otherPatients,
     ...own
   } = asked.given;
   const after = await earlierStudy(asked);
   const given = { ...after?.flags, ...own };
-  const planned = await planStudy(given, context);
+  const plan = async (flags: GivenFlags, omitsLinearStage = false) =>
+    await planStudy(flags, context, undefined, undefined, omitsLinearStage);
+  const planned =
+    after === null || otherPatients === true
+      ? { ...(await plan(given)), notes: [] }
+      : await planOnSamePatients(after.folder.terms, given, plan);
   const { proposal, like, aboutForm, whyInRounds, line: megabitsPerSecond } = planned;
   const choices = after ? furtherChoices(planned.choices, after.folder, after.server !== null) : planned.choices;
   byFileFlag(asked.given, choices);
@@ -98,7 +104,14 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     release: { records: localRecords(asked), warn: (line) => aboutAdapter.push(line) },
     chooseWrapping: async () => await newOfficeWrapping(choices.isSimulated, asked),
   });
-  const warnings = [...aboutForm, ...aboutAdapter, ...flowerAppWarnings(given, terms)];
+  const aboutSums = planned.notes.map((note) => renderMessage(note));
+  if (aboutSums.length > 0) aboutSums.push('If the hospitals bring other patients, add --other-patients.');
+  const warnings = [
+    ...(aboutSums.length === 0 ? [] : [aboutSums.join(' ')]),
+    ...aboutForm,
+    ...aboutAdapter,
+    ...flowerAppWarnings(given, terms),
+  ];
   const advice = after?.server ? [] : unattestedAdvice(terms);
   const { mode, linear, isLinearOnly } = decodeTerms(terms);
   const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, isLinearOnly)];
@@ -106,7 +119,8 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   const files = place === null ? null : await writeFilesToSend(folder, place);
   // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
-  const offered = after?.server ? await submit(folder, after.server, after.passphrase, asked) : null;
+  if (after?.server) await writeForOperator(folder, after.server.server, after.server.policy);
+  const offered = after?.server ? await submit(folder, after.passphrase, asked) : null;
   const { officeKey } = folder;
   const code = confirmationCode(officeKey);
   const computer = usualComputer(context.storeRoot, context.cores);
@@ -195,9 +209,6 @@ const filesToSend = (terms: StudyTerms, { forOperator, invitations }: SentFiles)
       `  ${file}   ${terms.names ? hospitalNameIn(terms, everyoneIn(terms)[at] ?? '') : 'the hospital'} runs: cloister join FILE ${terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"'}`,
   ),
 ];
-
-const followHint = (path: string): string =>
-  `To follow the study and download its results, run: cloister office follow ${shellWord(path)}`;
 
 function nextSteps(path: string, terms: StudyTerms, files: SentFiles | null): readonly string[] {
   if (files === null) return ['Next, run cloister invite for each hospital.'];

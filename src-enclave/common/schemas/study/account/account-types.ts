@@ -61,6 +61,8 @@ export type Action =
   | { readonly kind: 'without' | 'reset'; readonly hospitals: readonly string[] }
   /** `result` is the round whose model becomes the result, `partial` for an unfinished first round, or `cancel` without a model. */
   | { readonly kind: 'end'; readonly result: number | 'partial' | 'cancel' }
+  /** Starts a further study of the remaining hospitals from the last model, for the rounds that remain. */
+  | { readonly kind: 'continue'; readonly hospitals: readonly string[]; readonly rounds: number }
   /** `prevents` says what the other hospitals could no longer do. It is null if nothing of the study remains to be done. */
   | { readonly kind: 'leave'; readonly prevents: 'training' | 'results' | 'none' | null };
 

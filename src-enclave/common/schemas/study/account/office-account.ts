@@ -1,6 +1,7 @@
 // Works out the study office's account from the server's latest view and, in the app, from the state of the office's connection.
 
 import { participationIn } from '../../results/stage-record.ts';
+import { continuationOf } from '../continuation.ts';
 import { minContributors, neededFor } from '../contributors.ts';
 import { isCalledOff, pendingCount } from '../counts.ts';
 import type { OfficeRecord } from '../office-record.ts';
@@ -128,12 +129,15 @@ function actionsOf(terms: StudyTerms, view: OfficeView, cause: OfficeCause, endi
   const canEnd = isRunning && (view.hasModel !== undefined || isHeld || lastRound !== undefined);
   const without = dispensable(terms, view);
   const enrolled = namesOf(view.hospitals.filter(({ state }) => state !== 'invited'));
+  const roundsDone = roundsDoneOf(lastRound ?? 0, ending);
+  const { obstacle, hospitals, rounds } = continuationOf(terms, view, { ending, roundsDone });
   const offered: readonly (Action | false)[] = [
     cause.kind === 'decision' && { kind: 'start' },
     view.state === 'running' && !isHeld && !isBlocked && { kind: 'pause' },
     view.state === 'paused' && !isBlocked && { kind: 'resume' },
     hasDeadline && !isBlocked && { kind: 'deadline' },
     canEnd && { kind: 'end', result: lastRound ?? (view.hasModel === true ? 'partial' : 'cancel') },
+    obstacle === null && { kind: 'continue', hospitals, rounds },
     isRunning && terms.mayAddHospitals === true && { kind: 'invite' },
     without.length > 0 && { kind: 'without', hospitals: without },
     enrolled.length > 0 && { kind: 'reset', hospitals: enrolled },

@@ -1,0 +1,56 @@
+// Implements `cloister office continue`, which continues a study with the hospitals that remain after a departure.
+
+import { resolve } from 'node:path';
+import { renderMessage } from '../../../common/i18n/sentence.ts';
+import type { OfficeNews } from '../../../common/schemas/study/office.ts';
+import { readOfficeFolder, unlocked } from '../../../federation/server/office-folder.ts';
+import { termsHash } from '../../../security/channel/invitation.ts';
+import { rememberOffice } from '../../../workflows/host/known-offices.ts';
+import { continueStudy } from '../../../workflows/studies/continue-study.ts';
+import type { Invocation } from '../invocation.ts';
+import { optionalText } from '../read-flags.ts';
+import { localRecords } from '../train/local-records.ts';
+import { describeOffered } from './offer-command.ts';
+import { officePassphrase } from './office-passphrase.ts';
+import { runHospital } from './run-hospital-process.ts';
+import { followHint, submit } from './study-after.ts';
+import { planStudy } from './study-choices.ts';
+
+/** @throws Failure. */
+export async function continueAfterDeparture(named: string, asked: Invocation): Promise<void> {
+  const { given, context, print } = asked;
+  const path = optionalText(given, 'out') ?? `${resolve(named)}-continued`;
+  const passphrase = await officePassphrase(named, asked);
+  const earlier = await unlocked(readOfficeFolder(named), passphrase);
+  const warnings: string[] = [];
+  const { folder, submitted, notes } = await continueStudy(earlier, path, {
+    fetchResults: async () => {
+      const news: OfficeNews[] = [];
+      const job = { folder: named, passphrase, storeRoot: context.storeRoot, threads: 1, results: null, order: null };
+      await runHospital(
+        { job: { ...job, isOffice: true, follows: false, savesResults: true }, onOffice: (one) => news.push(one) },
+        context,
+        'Stopped before the further study was created.',
+      );
+      return news;
+    },
+    plan: async (flags, labels, form) => await planStudy(flags, context, labels, form && { form }),
+    submit: async (made) => {
+      // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
+      await rememberOffice(context.dataRoot, made.path).catch(() => undefined);
+      return await submit(made, passphrase, asked);
+    },
+    release: { records: localRecords(asked), warn: (line) => warnings.push(line) },
+  });
+  const { terms } = folder;
+  const said = notes.map((note) => renderMessage(note));
+  print({ folder: path, termsHash: termsHash(terms), terms, offered: submitted, notes: said, warnings }, [
+    ...said,
+    ...warnings.map((warning) => `warning: ${warning}`),
+    '',
+    `Hash of the terms   ${termsHash(terms)}`,
+    `Created ${path}. Do not share this folder.`,
+    ...describeOffered(submitted, terms),
+    followHint(path),
+  ]);
+}
