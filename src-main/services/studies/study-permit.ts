@@ -15,6 +15,7 @@ export function permitOf({ record, errand }: Study, enclave: Client<EnclaveContr
     begin: async () => await enclave.beginData({ id, isCompared }),
     grantTo: async (publicKey) => (await enclave.openData({ id, publicKey, isCompared })).sealed,
     ask: async (question) => await enclave.askPermit({ id, ...question }),
+    recordSum: async (sum) => await enclave.recordSum({ id, sum }),
     hasStatesAtServer: async () => await enclave.hasStatesAtServer({ id }),
     // The error can be ignored: an enclave that has exited holds no data open.
     end: async (how) => await enclave.closeData({ id, how }).catch(() => {}),

@@ -8,7 +8,7 @@ import { StudyPermit, type StudyUse } from '../../../workflows/runs/study-permit
 
 type Calls = Pick<
   Handlers<EnclaveContract>['studies'],
-  'beginData' | 'openData' | 'askPermit' | 'hasStatesAtServer' | 'goOnWithout' | 'closeData'
+  'beginData' | 'openData' | 'askPermit' | 'recordSum' | 'hasStatesAtServer' | 'goOnWithout' | 'closeData'
 >;
 
 /** @param useOf Returns how a study uses its dataset. It throws Failure study-invalid, not-approved. */
@@ -31,6 +31,7 @@ export function studyDataHandlers(
       sealed: await (await hold(id, isCompared)).grantTo(publicKey),
     }),
     askPermit: async ({ id, ...question }) => await (await permitOf(id)).ask(question),
+    recordSum: async ({ id, sum }) => await (await hold(id, false)).recordSum(sum),
     hasStatesAtServer: async ({ id }) => await (await permitOf(id)).hasStatesAtServer(),
     goOnWithout: async ({ id }) => await (await permitOf(id)).goOnWithout(),
     closeData: async ({ id, how }) => {
