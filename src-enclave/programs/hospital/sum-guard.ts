@@ -17,7 +17,7 @@ type Sum = TrainingSum | CountTopic;
 /** What each sum adds up, and what the hospital does if that is refused. */
 const sums = {
   linear: { scopes: ['train'], instead: 'linear' },
-  labels: { scopes: ['train'], instead: 'sampled' },
+  labels: { scopes: ['train'], instead: 'halved' },
   selection: { scopes: ['validation'], instead: 'halved' },
   training: { scopes: ['updates'], instead: 'sampled' },
   feasibility: { scopes: ['train', 'all'], instead: 'counts' },

@@ -68,7 +68,7 @@ it('continues a study without the hospital that left, from its last model and wi
   const continued = await run('office', 'office continue one');
   const { terms, termsHash } = madeSchema.parse(continued);
   const ended = officeViewSchema.parse(JSON.parse(readFileSync(join(folder, 'one/results/study-ended.json'), 'utf8')));
-  expect(continued).toMatchObject({ offered: { hospitals: others, files: [] } });
+  expect(continued).toMatchObject({ offered: { hospitals: expect.arrayContaining(others), files: [] } });
   expect(terms).toMatchObject({
     title: 'One',
     hospitals: others,

@@ -12,7 +12,8 @@ import { recordSum } from '../../../src-enclave/data/registry/record-sum.ts';
 import { openRecordedStudy } from '../../support/federation/recorded-study.ts';
 import { openStewardData } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { systemClock } from '../../../src-enclave/common/base/clock.ts';
+import { Arrivals } from '../../../src-enclave/common/base/message-queue.ts';
+import type { OfficeOrder } from '../../../src-enclave/common/schemas/study/office.ts';
 
 const everyone = ['ash', 'birch', 'cedar', 'elm'];
 const others = everyone.slice(0, 3);
@@ -32,7 +33,8 @@ async function consortium() {
   );
   onTestFinished(() => stores.forEach((store) => store.close()));
   const server = { address: '', policy: '', isSimulated: true };
-  return async (title: string, flags: string, present: readonly string[], clock = systemClock) => {
+  return async (title: string, flags: string, present: readonly string[]) => {
+    const orders = new Arrivals<OfficeOrder>();
     const storedOf = (hospital: string) => {
       const seed = Buffer.alloc(32, hospital).toString('base64');
       const grant = { seed, officeKey: '', server, card: null, known: [], revocations: [] };
@@ -43,12 +45,18 @@ async function consortium() {
       const part = { dataset: 'wards', run: title, termsHash: title, study: title };
       return {
         member: { grant: async () => await Promise.resolve(grant), tell: async () => await Promise.resolve() },
-        recordSum: async (sum: ExactSum) => await recordSum({ ...sum, ...part }, 'pilot', registry),
+        recordSum: async (sum: ExactSum) => {
+          const conflict = await recordSum({ ...sum, ...part }, 'pilot', registry);
+          // A repeated round would wait another minute for a blocked hospital, unless the office excuses it.
+          if (conflict && sum.scope === 'updates' && flags.includes('--deadline'))
+            orders.push({ kind: 'without', hospital: 'elm' });
+          return conflict;
+        },
       };
     };
-    const about = { folder: temporaryFolder(), rowsOf, storedOf, clock, confirmsLabels: true } as const;
+    const about = { folder: temporaryFolder(), rowsOf, storedOf, confirmsLabels: true } as const;
     const study = await openRecordedStudy({ ...about, flags: `--secure-aggregation --max-tokens 16 ${flags}` });
-    const [news, ...parts] = await Promise.all([study.follow(), ...present.map(study.join)]);
+    const [news, ...parts] = await Promise.all([study.follow(orders), ...present.map(study.join)]);
     const { view } = expectDefined(
       news.findLast((one) => one.kind === 'view'),
       'view',
@@ -98,10 +106,7 @@ it('gives an operator that blocks a hospital no exact sum, although the terms na
   const run = await consortium();
   const flags = `--mode rounds --rounds 1 --no-words --hospitals ${everyone.join()}`;
   await run('one', flags, everyone);
-  // The server's clock runs fast, so that the test does not wait for the deadlines.
-  const startMs = Date.now();
-  const clock = { ...systemClock, now: () => startMs + 30 * (Date.now() - startMs) };
-  const { view, parts } = await run('two', `${flags} --deadline 60`, others, clock);
+  const { view, parts } = await run('two', `${flags} --deadline 2`, others);
   expect(view).toMatchObject({ state: 'finished', completed: [{ round: 1, hospitals: 3 }] });
   expect(parts.flatMap(codesIn)).toContain('sum-linear-members');
   for (const part of parts) {

@@ -186,8 +186,13 @@ async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles,
 }
 
 /** Follows the study to its end, and lets training begin after the feasibility counts. */
-async function followAsOffice(folder: string, connect: Connect, signal: AbortSignal): Promise<readonly OfficeNews[]> {
-  const [news, orders] = [new Array<OfficeNews>(), new Arrivals<OfficeOrder>()];
+async function followAsOffice(
+  folder: string,
+  connect: Connect,
+  orders: Arrivals<OfficeOrder>,
+  signal: AbortSignal,
+): Promise<readonly OfficeNews[]> {
+  const news: OfficeNews[] = [];
   const tell = (told: OfficeNews): void => {
     news.push(told);
     const counts = told.kind === 'view' ? (told.view.counts ?? []) : [];
@@ -297,7 +302,8 @@ export async function serveRecordedStudy(
     serverLog,
     stop,
     join: async (hospital: string) => await acting.run(hospital, takePart, hospital),
-    follow: async () => await followAsOffice(folder, connectAs('office'), stop.signal),
+    follow: async (orders = new Arrivals<OfficeOrder>()) =>
+      await followAsOffice(folder, connectAs('office'), orders, stop.signal),
   };
 }
 

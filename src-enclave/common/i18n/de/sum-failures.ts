@@ -9,7 +9,7 @@ export const sumFailures = {
     'Dieses Krankenhaus lehnt daher die lineare Stufe ab, und das Modell der Studie kann deutlich ungenauer werden.',
   sumCounts: 'Dieses Krankenhaus hält daher seine Zahlen zurück.',
   sumHalved:
-    'Dieses Krankenhaus verwendet daher für die Wahl des Modells eine geheime zufällige Hälfte seines Validierungsdatensatzes.',
+    'Dieses Krankenhaus zählt daher in dieser Summe eine geheime zufällige Hälfte seiner Zeilen. Sie müssen nichts tun.',
   sumSampled:
     'Dieses Krankenhaus trainiert daher mit geheimen Zufallsstichproben seiner Zeilen. Sie müssen nichts tun.',
   sumMembersRemedy:

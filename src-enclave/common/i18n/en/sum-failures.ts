@@ -7,7 +7,7 @@ export const sumFailures = {
     'The study “{{study}}” had the same members, and this hospital’s rows differ in only a few patients. Subtracting two exact sums could reveal those patients.',
   sumLinear: 'This hospital therefore declines the linear stage, and the study’s model may be much less accurate.',
   sumCounts: 'This hospital therefore withholds its counts.',
-  sumHalved: 'This hospital therefore helps to choose the model with a secret random half of its validation set.',
+  sumHalved: 'This hospital therefore counts a secret random half of its rows in this sum. Nothing needs to be done.',
   sumSampled: 'This hospital therefore trains on secret random samples of its rows. Nothing needs to be done.',
   sumMembersRemedy:
     'To get exact sums, the study office can create a study with the same members as that one, or ask for other patients.',

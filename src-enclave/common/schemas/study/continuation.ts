@@ -55,6 +55,7 @@ export function continuationOf(
     left.length === 0 && 'continueNobodyLeft',
     ending?.cause === 'completed' && 'continueComplete',
     hospitals.length < minimum && 'continueTooFew',
+    view.hasModel === false && hospitals.length < terms.minimumHospitals && 'continueNoModel',
     ending === null && 'continueRunning',
     view.completed.at(-1)?.hasAdapter !== true && 'continueNoModel',
     rounds < 1 && 'continueComplete',
