@@ -10,13 +10,15 @@ import type { Related } from './same-people.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'log'> & { readonly related: Related };
 
+const datasetsOf = (sums: readonly StoredSum[]): string[] => [...new Set(sums.map(({ dataset }) => dataset))];
+
 async function conflictOf(sum: StoredSum, { vault, related }: Registry): Promise<SumConflict | null> {
   const all = storedSums(vault);
-  const datasets = [sum.dataset, ...(await related(sum.dataset, [...new Set(all.map(({ dataset }) => dataset))]))];
+  const datasets = new Set([sum.dataset, ...(await related(sum.dataset, datasetsOf(all)))]);
   for (const earlier of all) {
     const isOwn = earlier.run === sum.run && earlier.termsHash === sum.termsHash;
     // After a restore, the stored data may lack the earlier dataset, so that only the letters show the same patients.
-    const hasSamePatients = datasets.includes(earlier.dataset) || shareLetters(earlier.rows, sum.rows);
+    const hasSamePatients = datasets.has(earlier.dataset) || shareLetters(earlier.rows, sum.rows);
     const conflict = !isOwn && earlier.scope === sum.scope && hasSamePatients && conflictBetween(earlier, sum);
     if (conflict) return { ...conflict, study: earlier.study };
   }
@@ -31,7 +33,7 @@ async function conflictOf(sum: StoredSum, { vault, related }: Registry): Promise
 export async function recordSum(sum: StoredSum, project: string, registry: Registry): Promise<SumConflict | null> {
   const { vault, log, related } = registry;
   // Comparing datasets can take a while, so it is done before the log is locked. `related` remembers the results.
-  await related(sum.dataset, [...new Set(storedSums(vault).map(({ dataset }) => dataset))]);
+  await related(sum.dataset, datasetsOf(storedSums(vault)));
   return await log.use(async (chain) => {
     if (hasSum(vault, sum)) return null;
     const conflict = await conflictOf(sum, registry);

@@ -31,9 +31,9 @@ const [termsHash, nowMs, rows] = ['a'.repeat(64), () => Date.now(), shortRows(60
 /** `birch` has the identity of that name, `oak=birch` has it under another name, and `birch?` has none. */
 const membersOf = (list: string): SumMember[] =>
   list.split(' ').map((word) => {
-    const [hospital = '', owner = hospital] = word.replace('?', '').split('=');
+    const [name = '', owner = name] = word.replace('?', '').split('=');
     const identities = word.endsWith('?') ? [] : [Buffer.alloc(32, owner).toString('base64')];
-    return { hospital, name: hospital, identities };
+    return { hospital: name, name, identities };
   });
 
 function sketchOf(patients: number, labelOf: (patient: number) => number = () => 0) {
@@ -42,6 +42,7 @@ function sketchOf(patients: number, labelOf: (patient: number) => number = () =>
     person: `patient ${row}`,
     first: `letter ${row}`,
     second: null,
+    answer: null,
     label: labelOf(row),
   }));
   return sketchRows({ examples: { train, validation: [], test: [] } }).train;

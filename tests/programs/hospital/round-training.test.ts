@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { openJournal } from '../../../src-enclave/common/base/journal.ts';
 import { splitParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
-import { journalledRound } from '../../../src-enclave/programs/hospital/round-training.ts';
+import { journalledRound, type RoundDraw } from '../../../src-enclave/programs/hospital/round-training.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { lora, meanHead, someParameters, tinySession, tinyTexts } from '../../ml/training/tiny-models.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
@@ -93,4 +93,35 @@ it('gives only one update per round with differential privacy, however the round
   // A person has withdrawn since.
   expect(await answer(2, 1, 7)).toBeNull();
   expect(await answer(3, 2, 7)).not.toBeOneOf([null, adapterHash(adapterOf(2))]);
+});
+
+it('trains a round again when its rows are resampled, on rows that only the secret determines', async () => {
+  const head = meanHead();
+  const session = tinySession('bert', head, { kind: 'head' });
+  const { layout } = session.definition;
+  const rates = { learningRate: 0.01, headLearningRate: 0.01, weightDecay: 0, maxGradientNorm: 1 };
+  // One batch holds all rows, so their order does not change the loss.
+  const sizes = { epochs: 1, firstEpoch: 0, batchSize: 8, microBatchSize: 8 };
+  const options = { ...rates, ...sizes, schedule: { kind: 'constant' } as const, seed: 1, stream: 0 };
+  const adapter = splitParameters(layout, someParameters(session.definition));
+  const lossOf = async (draw: RoundDraw | null, folder = temporaryFolder()) => {
+    const rows = { layout, texts: tinyTexts(head, 8), inputsSha256: 'a'.repeat(64) };
+    const journal = await openJournal(folder, 'training');
+    const drawOfRound = async () => await Promise.resolve(draw);
+    const training = journalledRound<null>(
+      { ...rows, journal, drawOfRound, withSession: (work) => work(session) },
+      { step: () => null },
+    );
+    const running = training({ round: 1, adapter, options });
+    for (;;) {
+      const next = await running.next();
+      if (next.done === true) return expectDefined(next.value, 'trainer').meanLoss;
+    }
+  };
+  const folder = temporaryFolder();
+  const exact = await lossOf(null, folder);
+  const resampled = await lossOf({ secret: 'one', isResampled: true }, folder);
+  expect(resampled).not.toBeCloseTo(exact, 4);
+  expect(await lossOf({ secret: 'one', isResampled: true })).toBe(resampled);
+  expect(await lossOf({ secret: 'other', isResampled: true })).not.toBeCloseTo(resampled, 4);
 });
