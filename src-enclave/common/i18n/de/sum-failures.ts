@@ -6,7 +6,7 @@ export const sumFailures = {
   sumOtherRows:
     'Die Studie „{{study}}“ hatte dieselben Mitglieder, und die Zeilen dieses Krankenhauses unterscheiden sich nur in wenigen Patienten. Die Differenz zweier exakter Summen könnte diese Patienten verraten.',
   sumLinear:
-    'Dieses Krankenhaus lehnt daher die lineare Stufe ab, und das Modell der Studie kann deutlich ungenauer werden.',
+    'Dieses Krankenhaus lehnt daher die lineare Stufe ab. Das Modell der Studie kann deutlich ungenauer werden, und ein linearer Extraktor entsteht gar nicht.',
   sumCounts: 'Dieses Krankenhaus hält daher seine Zahlen zurück.',
   sumHalved:
     'Dieses Krankenhaus zählt daher in dieser Summe eine geheime zufällige Hälfte seiner Zeilen. Sie müssen nichts tun.',

@@ -5,7 +5,8 @@ export const sumFailures = {
     'These patients were in the sums of the study “{{study}}”, whose members differ by {{hospitals}}. Subtracting two exact sums could reveal a hospital’s contribution.',
   sumOtherRows:
     'The study “{{study}}” had the same members, and this hospital’s rows differ in only a few patients. Subtracting two exact sums could reveal those patients.',
-  sumLinear: 'This hospital therefore declines the linear stage, and the study’s model may be much less accurate.',
+  sumLinear:
+    'This hospital therefore declines the linear stage. The study’s model may be much less accurate, and a linear extractor cannot be fitted at all.',
   sumCounts: 'This hospital therefore withholds its counts.',
   sumHalved: 'This hospital therefore counts a secret random half of its rows in this sum. Nothing needs to be done.',
   sumSampled: 'This hospital therefore trains on secret random samples of its rows. Nothing needs to be done.',
