@@ -144,9 +144,9 @@ export class SecureFedAvgCoordinator extends FedAvgBase<State> {
     this.state = heardFrom(this.state, participant);
     if (round !== this.state.round || !this.isTraining) return;
     if (this.#sum === null || attempt !== this.state.summing.attempt) {
-      // The response belongs to an abandoned attempt. Unless it is `forgotten`, it shows that the hospital has trained and is ready for the
-      // next attempt.
-      if (answer.kind !== 'forgotten') this.#ready.add(participant);
+      // The response belongs to an abandoned attempt. Only a hospital that has trained is asked, so it is ready for the next attempt. That
+      // also holds for `forgotten`, which it sends if it has trained again on other rows.
+      this.#ready.add(participant);
       return;
     }
     if (answer.kind === 'forgotten' && this.#sum.stage === 'keys') this.#ready.delete(participant);
