@@ -121,6 +121,8 @@ export const officeCalls = {
   ),
   /** Submits a further study to its consortium's server again, with new offers. The record's `offering` holds a failure. */
   offer: invoke(office, officeRecordSchema),
+  /** Creates and submits the study that continues this one after a departure, and returns its record. */
+  continue: invoke(office, officeRecordSchema),
   /** Sets whether this computer runs the study's server. If so, the server runs whenever the app is open. */
   serve: invoke(office.extend({ isOn: z.boolean() }), z.void()),
   /** Copies one file to be sent, all such files or the results to a folder that the user chooses. Returns null if the user cancels. */

@@ -349,6 +349,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       draft: (form) => offices.draft(form),
       make: (form) => offices.make(form),
       offer: ({ id }) => offices.offer(id),
+      continue: ({ id }) => offices.continue(id),
       serve: ({ id, isOn }) => offices.serve(id, isOn),
       save: ({ id, what }) => inSaveFolder((folder) => offices.save(id, what, folder)),
       takePart: async ({ id, hospital }) =>

@@ -42,6 +42,7 @@ import { createOffice, createStudy } from '../../workflows/studies/create-study.
 import { furtherChoices, serverOfConsortium } from '../../workflows/studies/further-study.ts';
 import { issuePadFolders, moveServerPads } from '../../workflows/studies/office-pads.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
+import { continueForApp } from './continue-for-app.ts';
 import { planForm } from './plan-form.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
@@ -81,7 +82,7 @@ async function make(asked: Work<'make'>): Promise<StudyDraft> {
   // Check the port now, because the address is written into the invitations.
   if (earlier === null && form.serving === 'here' && !(await canListen(form.server.trim())))
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
-  const { choices: planned, like } = await planForm(form, { cores, storeRoot, runsRoot });
+  const { choices: planned, like, notes } = await planForm(form, { cores, storeRoot, runsRoot }, earlier?.terms);
   const choices = earlier ? furtherChoices(planned, earlier, true) : planned;
   const { server, policy } = earlier
     ? serverOfConsortium(earlier, form.serving === 'attested' ? form.policy : null)
@@ -102,7 +103,12 @@ async function make(asked: Work<'make'>): Promise<StudyDraft> {
   };
   const terms = await (folder === null ? createStudy(null, choices) : create(folder));
   const pads = terms.channel === 'pad' && { padBytes: padSizesOf(terms).suggested };
-  return { terms, ...(like && { differences: differencesFrom(like, terms) }), ...pads };
+  return {
+    terms,
+    ...(like && { differences: differencesFrom(like, terms) }),
+    ...pads,
+    ...(notes.length > 0 && { notes: [...notes] }),
+  };
 }
 
 async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
@@ -141,6 +147,7 @@ async function stop(): Promise<void> {
 async function work(asked: OfficeWork): Promise<void> {
   if (asked.kind === 'stop') return await stop();
   if (asked.kind === 'make') return tell({ kind: 'made', draft: await make(asked) });
+  if (asked.kind === 'continue') return tell({ kind: 'continued', notes: await continueForApp(asked, cores) });
   if (asked.kind === 'make-pads') {
     const { hospitals, forOperator } = await issuePadFolders(asked);
     return tell({ kind: 'saved', folders: [...hospitals.map(({ folder }) => folder), forOperator ?? []].flat() });

@@ -10,6 +10,8 @@ import { openNamedModel } from '../../workflows/runs/run-model.ts';
 import { optionsOfRun } from '../../workflows/studies/like-run.ts';
 import type { GivenFlags } from '../cli/invocation.ts';
 import { earlierRun, planStudy } from '../cli/study/study-choices.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { planOnSamePatients } from '../../workflows/studies/further-study.ts';
 
 type Machine = { readonly cores: number; readonly storeRoot: string; readonly runsRoot: string };
 
@@ -28,8 +30,11 @@ async function likeFlags(folder: string, fields: StudyOptions, machine: Machine)
   return { ...Object.fromEntries([...Object.keys(fields), ...unfit].map((name) => [name, undefined])), like: folder };
 }
 
-/** @throws Failure as for `planStudy`. */
-export async function planForm(form: StudyForm, machine: Machine): ReturnType<typeof planStudy> {
+/**
+ * @param earlier The terms of the study that the form's `after` names.
+ * @throws Failure as for `planStudy`.
+ */
+export async function planForm(form: StudyForm, machine: Machine, earlier?: StudyTerms) {
   const { method, like } = form;
   const options = optionsOfForm(form);
   const { labels, meanings } = options;
@@ -38,6 +43,8 @@ export async function planForm(form: StudyForm, machine: Machine): ReturnType<ty
     ...flagsOfForm(form),
     ...(method.kind === 'split' && method.cut === null && { cut: String(await defaultCutOf(form, machine.storeRoot)) }),
   };
-  const planned = await planStudy(flags, machine, labels, form.extracted);
+  const plan = async (given: GivenFlags, omitsLinearStage: boolean) =>
+    await planStudy(given, machine, labels, form.extracted, omitsLinearStage);
+  const planned = await planOnSamePatients(form.otherPatients === true ? undefined : earlier, flags, plan);
   return { ...planned, choices: { ...planned.choices, ...(meanings && { meanings }) } };
 }

@@ -1,8 +1,7 @@
 // Continues a study after a departure, as a further study of the remaining hospitals that starts from the last model. It has no linear
 // stage and no counts, because their difference from the earlier sums would be the part of the hospital that left.
 
-import { dirname, join } from 'node:path';
-import { expectDefined } from '../../common/base/expect.ts';
+import { join } from 'node:path';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { sentence, type Sentence } from '../../common/i18n/message.ts';
@@ -10,7 +9,7 @@ import { guaranteeOf } from '../../common/schemas/results/provenance.ts';
 import { accountOf } from '../../common/schemas/study/account/study-account.ts';
 import { continuationOf, obstacleInTerms, type Continuation } from '../../common/schemas/study/continuation.ts';
 import { joinNames } from '../../common/schemas/study/name-lists.ts';
-import { finalModelName, type OfficeNews } from '../../common/schemas/study/office.ts';
+import { finalModelName, type OfficeView } from '../../common/schemas/study/office.ts';
 import { flagsOfOptions, optionsOfTerms } from '../../common/schemas/study/study-options.ts';
 import { summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
@@ -19,23 +18,21 @@ import { officeLineage } from '../runs/provenance/office-lineage.ts';
 import { createOffice, type StudyChoices } from './create-study.ts';
 import { countOptions, furtherChoices, serverOfConsortium } from './further-study.ts';
 import type { StudyRelease } from './release-to-study.ts';
+import { officeFolders } from '../../common/schemas/study/office-work.ts';
 
 type Flags = Readonly<Record<string, unknown>>;
 
 /** What the command line and the app each do in their own way. */
-type Surroundings<Submitted> = {
-  /** Runs the office's process once for the earlier study, so that it saves the results in their usual folder, and returns its news. */
-  readonly fetchResults: () => Promise<readonly OfficeNews[]>;
+type Surroundings = {
+  /** Returns the earlier study's state, once its results are saved in their usual folder. */
+  readonly fetchView: () => Promise<OfficeView>;
   /** Calls `planStudy`. */
   readonly plan: (flags: Flags, labels: readonly string[], form?: Form) => Promise<{ readonly choices: StudyChoices }>;
-  /** Gives the office's process the task `offer` for the new study. */
-  readonly submit: (folder: OfficeFolder) => Promise<Submitted>;
   readonly release: StudyRelease;
 };
 
-export type Continued<Submitted> = {
+type Continued = {
   readonly folder: OfficeFolder;
-  readonly submitted: Submitted;
   /** What the office has to know about the new study. */
   readonly notes: readonly Sentence[];
 };
@@ -80,24 +77,20 @@ async function notesOn({ path, terms }: OfficeFolder, earlier: StudyTerms, left:
 }
 
 /**
- * Creates the further study in `path`, and submits it to the earlier one's server.
+ * Creates the further study in `path`. The caller then submits it to the earlier one's server.
  * @param earlier The unlocked folder of the study that lost a hospital.
  * @throws Failure option-invalid if the study cannot be continued, with what to do instead; those of `createOffice` and of the server.
  */
-export async function continueStudy<Submitted>(
+export async function continueStudy(
   earlier: OfficeFolder,
   path: string,
-  { fetchResults, plan, submit, release }: Surroundings<Submitted>,
-): Promise<Continued<Submitted>> {
+  { fetchView, plan, release }: Surroundings,
+): Promise<Continued> {
   const { terms } = earlier;
   const known = obstacleInTerms(terms);
   if (known !== null) throw failureFor('option-invalid', known);
   const { server, policy } = serverOfConsortium(earlier, null);
-  const news = await fetchResults();
-  const { view } = expectDefined(
-    news.findLast((one) => one.kind === 'view'),
-    'view',
-  );
+  const view = await fetchView();
   const { ending, rounds } = accountOf({ party: 'office', terms, view });
   const continuation = continuationOf(terms, view, { ending, roundsDone: rounds.done });
   const { obstacle, minimum, hospitals, left } = continuation;
@@ -105,11 +98,7 @@ export async function continueStudy<Submitted>(
     throw failureFor('option-invalid', obstacle, { minimum, remaining: hospitals.length });
   if (obstacle !== null) throw failureFor('option-invalid', obstacle);
 
-  const report = expectDefined(
-    news.findLast((one) => one.kind === 'reported'),
-    'report',
-  );
-  const model = join(dirname(report.file), finalModelName(terms));
+  const model = join(earlier.path, officeFolders.results, finalModelName(terms));
   const { choices } = await plan(flagsOf(terms, continuation, model), terms.recipe.labels, terms.recipe.form);
   // The title stays, because the hospitals' ethics approvals name it.
   const own = { id: `${terms.id.slice(0, 53)}-continued`, ...(terms.meanings && { meanings: terms.meanings }) };
@@ -121,5 +110,5 @@ export async function continueStudy<Submitted>(
     chooseWrapping: async () => await Promise.resolve(null),
   });
   await writeForOperator(folder, server, policy);
-  return { folder, notes: await notesOn(folder, terms, left), submitted: await submit(folder) };
+  return { folder, notes: await notesOn(folder, terms, left) };
 }

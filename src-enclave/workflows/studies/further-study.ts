@@ -50,16 +50,17 @@ export const countOptions = [
 /**
  * Plans a further study on the same patients. If its hospitals differ from the earlier study's, they would refuse exact sums, so it omits
  * the linear stage, and the counts unless the flags ask for them. `notes` says so.
+ * @param earlier Undefined if no earlier study has the same patients.
  * @throws Failure option-invalid if the study needs the linear stage, and whatever `plan` throws.
  */
 export async function planOnSamePatients<Planned extends { readonly choices: StudyChoices }>(
-  earlier: StudyTerms,
+  earlier: StudyTerms | undefined,
   flags: Flags,
   plan: (flags: Flags, omitsLinearStage: boolean) => Promise<Planned>,
 ): Promise<Planned & { readonly notes: readonly Sentence[] }> {
   const usual = await plan(flags, false);
   const { hospitals, recipe, counts } = usual.choices;
-  if (!wouldConflict(earlier.hospitals, hospitals)) return { ...usual, notes: [] };
+  if (earlier === undefined || !wouldConflict(earlier.hospitals, hospitals)) return { ...usual, notes: [] };
   const omitsStage = recipe.federation?.linear !== undefined && counts?.given === undefined;
   if (omitsStage && (recipe.form ?? recipe.targetSensitivity) !== undefined)
     throw failureFor('option-invalid', 'afterNeedsLinearStage');

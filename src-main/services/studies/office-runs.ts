@@ -105,20 +105,28 @@ export class OfficeRuns {
 
   /** @throws Failure as for `draft`, or option-invalid if the form is invalid. */
   async make({ passphrase, ...form }: StudyForm & { readonly passphrase?: string | undefined }): Promise<OfficeRecord> {
-    const { offices } = dataFolders(this.#options.dataRoot);
-    const folder = resolve(offices, freeName(offices, slugOf(form.title) || 'study', ''));
+    const folder = this.#freeFolder(slugOf(form.title) || 'study');
     const made = await this.draft(form, folder, passphrase ?? null);
     if ('problem' in made) throw failureFor('option-invalid', 'studyFormInvalid', { problem: made.problem.code });
+    if (form.after !== undefined) return await this.#openFurther(folder, await this.#find(form.after));
     const office = this.#add(folder);
-    if (form.after !== undefined) {
-      office.passphrase = (await this.#find(form.after)).passphrase;
-      await this.open(folder);
-      void this.#submit(office);
-      return office.record;
-    }
     if (passphrase !== undefined) office.passphrase = [passphrase];
     if (form.serving === 'here') await office.server.setWanted(true);
     return await this.open(folder);
+  }
+
+  /** @throws Failure with the same errors as `cloister office continue`. */
+  async continue(id: string): Promise<OfficeRecord> {
+    const { shell, dataRoot, onOutput } = this.#options;
+    const before = await this.#find(id);
+    const { view, state, folderName } = before.record;
+    if (view === null || state !== 'over') throw failureFor('option-invalid', 'continueRunning');
+    const folder = this.#freeFolder(`${folderName}-continued`);
+    const earlier = { folder: before.folder, passphrase: before.passphrase };
+    const done = await runOfficeWork({ kind: 'continue', earlier, view, folder, dataRoot }, shell.fork, onOutput);
+    if (done.kind !== 'continued') throw new TypeError('the office process continued no study');
+    this.#change(this.#add(folder), { notes: done.notes });
+    return await this.#openFurther(folder, before);
   }
 
   /** Submits a further study again, with new offers. A failure is reported in the record. */
@@ -288,6 +296,20 @@ export class OfficeRuns {
     for (const folder of await knownOffices(this.#options.dataRoot)) {
       if (!this.#isOver && !this.#offices.has(idOf(folder))) void this.#begin(this.#add(folder));
     }
+  }
+
+  #freeFolder(name: string): string {
+    const { offices } = dataFolders(this.#options.dataRoot);
+    return resolve(offices, freeName(offices, name, ''));
+  }
+
+  /** Opens a study that has just been created with the key of `earlier`, and submits it in the background. */
+  async #openFurther(folder: string, earlier: Office): Promise<OfficeRecord> {
+    const office = this.#add(folder);
+    office.passphrase = earlier.passphrase;
+    await this.open(folder);
+    void this.#submit(office);
+    return office.record;
   }
 
   /** Starts the study's server, if this computer runs it, and then the office process. */

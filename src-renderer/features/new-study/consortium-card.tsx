@@ -38,6 +38,15 @@ export function ConsortiumCard(props: FieldsProps & { readonly earlier: OfficeRe
           {t('consortia.form.use', { title: earlier.study?.title ?? earlier.folderName })}
         </Checkbox>
         {isShared && <KeyValues items={[{ term: t('newStudy.fields.server'), value: form.server, isMono: true }]} />}
+        {isShared && (
+          <Checkbox
+            isSelected={form.otherPatients === true}
+            onChange={(otherPatients) => onChange({ otherPatients })}
+            help={t('consortia.form.otherPatientsHelp')}
+          >
+            {t('consortia.form.otherPatients')}
+          </Checkbox>
+        )}
         {isShared && form.serving === 'attested' && (
           <FilePick
             label={t('consortia.form.policy')}

@@ -172,8 +172,14 @@ function NewStudy({
     </BroughtIntoView>
   );
   if (drafted !== null) {
-    const { terms, differences, padBytes } = drafted;
-    const study = { terms, hidingEpsilon: decodeTerms(terms).privacy?.epsilon ?? null };
+    const { terms, differences, padBytes, notes } = drafted;
+    // The differences from a repeated study have their own card.
+    const before = isFurther && earlier === null ? consortium?.study : null;
+    const study = {
+      terms,
+      hidingEpsilon: decodeTerms(terms).privacy?.epsilon ?? null,
+      ...(before && { previous: { terms: before.terms } }),
+    };
     return (
       <div className="page">
         {terms.isSimulated ? <SimulatedStudyBanner /> : null}
@@ -181,6 +187,7 @@ function NewStudy({
           <PageHeader title={terms.title} help={t('newStudy.termsHelp')} breadcrumb={breadcrumb} />
         </BroughtIntoView>
         {differences && <Note tone="info">{renderMessage(likeSentence(differences), language)}</Note>}
+        {notes && <Note tone="caution">{notes.map((note) => renderMessage(note, language)).join(' ')}</Note>}
         {padBytes !== undefined && (
           <Note tone="info">{t('newStudy.padSize', { size: format.bytes(2 * padBytes) })}</Note>
         )}

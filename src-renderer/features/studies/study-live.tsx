@@ -22,6 +22,7 @@ import { measureOfStudy } from './study-numbers.ts';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { isOver } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { ContinuationNotes, ContinueStudy } from '../office/continue-study.tsx';
 
 export function StudyLive({ roles }: { readonly roles: StudyRoles }): ReactElement {
   const { t } = useTexts();
@@ -80,6 +81,8 @@ export function StudyLive({ roles }: { readonly roles: StudyRoles }): ReactEleme
   return (
     <div className="page">
       <StatusCard roles={roles} />
+      {office && <ContinueStudy record={office} />}
+      {office && <ContinuationNotes record={office} />}
       {study && awaitsMembers(study) && <MembersCard study={study} />}
       {study && <HospitalWarnings study={study} />}
       {study && <DataWarnings study={study} padBooks={padBooks ?? []} />}

@@ -1,4 +1,4 @@
-// A study loses a hospital, and its office continues it with one command on the same server. The hospitals are real processes.
+// A study loses a hospital, and its office continues it with one command or call on the same server. The hospitals are real processes.
 
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -14,9 +14,12 @@ import { wordsOf } from '../../support/command-words.ts';
 import { freePort } from '../../support/free-port.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
+import { openApp } from '../../support/open-app.ts';
+import { studyForm } from '../../support/study-form.ts';
 
 const everyone = ['ash', 'birch', 'cedar', 'elm'];
 const others = everyone.slice(0, 3);
+const patiently = { timeout: 60_000 };
 const madeSchema = z.object({ termsHash: z.string(), terms: termsSchema, warnings: z.array(z.string()).default([]) });
 
 it('continues a study without the hospital that left, from its last model and without exact sums', async () => {
@@ -86,6 +89,24 @@ it('continues a study without the hospital that left, from its last model and wi
 
   const ends = await Promise.all(others.map(async (name) => await run(name, `join ${joining(name, termsHash)}`)));
   expect(ends).toMatchObject(others.map(() => ({ study: 'one-continued', adapterHash: expect.any(String) })));
+
+  // The app continues the same study with one call, and its form omits the same sums as the command line.
+  const app = await openApp(join(folder, 'office-home'));
+  const { office } = app.api;
+  const shown = async (folderName: string) => (await office.list()).find((one) => one.folderName === folderName);
+  await expect.poll(async () => (await shown('one'))?.state, patiently).toBe('over');
+  const id = (await shown('one'))?.id ?? '';
+  const inApp = await office.continue({ id });
+  expect(inApp.study?.terms).toMatchObject({ hospitals: others, recipe: terms.recipe });
+  expect(inApp.study?.terms.initialAdapter).toBe(terms.initialAdapter);
+  expect(inApp.notes).toContainEqual(expect.objectContaining({ code: 'continuation.noExactSums' }));
+  const isOffered = async () => (await office.list()).find((one) => one.id === inApp.id)?.view?.hospitals.length;
+  await expect.poll(isOffered, patiently).toBe(3);
+  const labels = ['chest', 'skin'].map((name) => ({ name, meaning: '' }));
+  const form = studyForm({ after: id, serving: 'simulated', labels, hospitals: others.join('\n') });
+  expect(await office.draft(form)).toMatchObject({ notes: [{ code: 'continuation.omitted' }] });
+  expect(await office.draft({ ...form, otherPatients: true })).not.toHaveProperty('notes');
+  await app.dispose();
 
   const after = `--after one --title Two --hospitals ${others.join()} ${training}`;
   const omitting = madeSchema.parse(await run('office', `study two ${after}`));

@@ -145,6 +145,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       draft: () => other('office.draft'),
       make: () => other('office.make'),
       offer: () => other('office.offer'),
+      continue: () => other('office.continue'),
       serve: nothing,
       save: () => null,
       ...officePadsDouble,

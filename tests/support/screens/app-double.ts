@@ -347,6 +347,7 @@ export function appDouble(state: AppState): AppDouble & {
       draft: () => ({ problem: { field: 'server', code: 'portTaken', what: '' } }),
       make: () => officeOf(state.offices[0]?.id ?? ''),
       offer: ({ id }) => officeOf(id),
+      continue: ({ id }) => officeOf(id),
       serve: () => {},
       save: () => ({ folderName: 'exports', fileName: 'pilot-send', checkedAccuracy: null }),
       ...officePadsDouble,

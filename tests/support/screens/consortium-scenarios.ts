@@ -12,6 +12,7 @@ import type { MembersView } from '../../../src-enclave/common/schemas/study/memb
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { officeOf } from './office-scenarios.ts';
 import { finishedStudy, invitedStudy, studyProgress, studyView } from './study-views.ts';
+import { sentence } from '../../../src-enclave/common/i18n/message.ts';
 
 const names = { ash: 'St. Mary’s Hospital', birch: 'North Clinic', cedar: 'Universitätsklinikum Köln' };
 const office = 'Northfield Research Office';
@@ -90,6 +91,27 @@ export function submittedOffice(change: Partial<OfficeRecord> = {}): OfficeRecor
 const { id } = submittedOffice();
 const asOffice = (change: Partial<OfficeRecord> = {}) => ({ ...emptyState(), offices: [submittedOffice(change)] });
 
+/** A study of four hospitals that needed them all, and lost one after its first round. */
+function afterDeparture(): AppState {
+  const everyone = { ...names, elm: 'Lakeside Clinic' };
+  const terms = { ...first.terms, names: everyone, hospitals: Object.keys(everyone), minimumHospitals: 4 };
+  const { view, ...record } = officeOf({ ...first, terms }, {}, { state: 'over', files: [] });
+  const ended = view && {
+    ...view,
+    state: 'finished' as const,
+    earlyEnd: { cause: 'departure' as const, left: ['elm'] },
+    hospitals: view.hospitals.map((one) => (one.hospital === 'elm' ? { ...one, state: 'left' as const } : one)),
+    completed: view.completed.slice(0, 1).map((round) => ({ ...round, hasAdapter: true })),
+  };
+  return { ...emptyState(), offices: [{ ...record, view: ended }] };
+}
+
+const continued = [
+  sentence('continuation.made', { names: ['Lakeside Clinic'], count: 4 }),
+  sentence('continuation.noExactSums'),
+  sentence('continuation.membersStop', { names: ['Lakeside Clinic'] }),
+];
+
 export const consortiumScenarios: readonly Scenario[] = [
   { name: 'offers', place: '#/studies', state: member },
   { name: 'offers-found', place: '#/studies', state: () => member([{}], inConsortium(invitedStudy(), true)) },
@@ -119,6 +141,8 @@ export const consortiumScenarios: readonly Scenario[] = [
   }),
   { name: 'further-study', place: `#/new-study/after/${id}`, state: asOffice },
   { name: 'office-offered', place: `#/studies/${id}`, state: () => asOffice({ files: ['cedar.cloister-study'] }) },
+  { name: 'office-departure', place: `#/studies/${id}`, state: afterDeparture },
+  { name: 'office-continued', place: `#/studies/${id}`, state: () => asOffice({ notes: continued }) },
   {
     name: 'office-offer-failed',
     place: `#/studies/${id}`,

@@ -36,5 +36,7 @@ export const sumFailures = {
     'Diese Studie ist nicht beendet. Lassen Sie sie mit den verbleibenden Krankenhäusern zu Ende laufen, oder beenden Sie sie zuerst.',
   continueNoModel:
     'Diese Studie hat kein Modell, mit dem sich beginnen ließe. Legen Sie eine weitere Studie mit den verbleibenden Krankenhäusern an.',
+  continueNeedsStoredData:
+    'Dieser Computer gehört auch zu einem Krankenhaus, und das Modell muss zuerst mit dessen Widerrufen und weitergegebenen Modellen abgeglichen werden. Führen Sie dazu cloister office continue mit dem Ordner {{folder}} aus.',
   continueComplete: 'Diese Studie hat alle Runden abgeschlossen. Ihr letztes Modell ist daher das Ergebnis.',
 };

@@ -34,5 +34,7 @@ export const sumFailures = {
     'This study needs at least {{minimum}} hospitals to hide each one’s update, and has {{remaining}} left. Create a further study with another hospital.',
   continueRunning: 'This study has not ended. Let it finish with the remaining hospitals, or end it first.',
   continueNoModel: 'This study has no model to start from. Create a further study with the remaining hospitals.',
+  continueNeedsStoredData:
+    'This computer is also a hospital’s, and the model must be checked against its withdrawals and shared models first. To do that, run cloister office continue with the folder {{folder}}.',
   continueComplete: 'This study has completed all its rounds, so its last model is the result.',
 } as const;

@@ -1,4 +1,4 @@
-// The schema of a failure's translatable message, as it is stored and sent between processes on one computer.
+// The schemas of translatable messages, such as a failure's, as they are stored and sent between processes on one computer.
 
 import { z } from 'zod';
 import type { Phrase, Wording } from '../../base/failure.ts';
@@ -16,6 +16,8 @@ function isWording(value: unknown, depth: number): value is Wording {
   if (Array.isArray(value)) return value.every((part) => isWording(part, depth + 1));
   return ['string', 'number'].includes(typeof value) || value === false || value === null || isPhrase(value, depth);
 }
+
+export const wordingSchema = z.custom<Wording>((value) => isWording(value, 0));
 
 /** An invalid or oversized sentence is dropped, so that the record still opens and its English message is shown. */
 export const failureSentenceSchema = z

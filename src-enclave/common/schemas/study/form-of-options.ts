@@ -22,6 +22,7 @@ export function formOfOptions(options: StudyOptions): StudyForm {
     uses: usesOfOptions(options),
     like: null,
     after: undefined,
+    otherPatients: undefined,
     task,
     labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({ name, meaning: meanings.get(name) ?? '' })),
     extracted: options.schema && { form: options.schema },

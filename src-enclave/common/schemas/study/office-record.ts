@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { officeStudySchema, officeViewSchema } from './office.ts';
 import { failureSchema } from '../results/run-record.ts';
+import { wordingSchema } from '../results/failure-sentence.ts';
 
 export const officeIdSchema = z.string().regex(/^[0-9a-f]{16}$/);
 
@@ -31,6 +32,8 @@ export const officeRecordSchema = z.object({
   servedBy: officeIdSchema.optional(),
   /** Present while the study is being submitted to its consortium's server, and after that has failed. */
   offering: z.object({ failure: failureSchema.nullable() }).optional(),
+  /** What the office has to know about a study that the app has just created to continue another. */
+  notes: z.array(wordingSchema).optional(),
 });
 export type OfficeRecord = z.infer<typeof officeRecordSchema>;
 

@@ -4,6 +4,11 @@ import { z } from 'zod';
 import { failureSchema } from '../results/run-record.ts';
 import { nameInStudySchema } from './count-terms.ts';
 import { studyDraftSchema, studyFormSchema } from './study-form.ts';
+import { officeViewSchema } from './office.ts';
+import { wordingSchema } from '../results/failure-sentence.ts';
+
+/** The folder of an earlier study, and the passphrase of its key. */
+const earlierSchema = z.object({ folder: z.string(), passphrase: z.array(z.string()) });
 
 export const officeWorkSchema = z.discriminatedUnion('kind', [
   /** Creates a study from the form. If `folder` is null, it only returns the draft and writes nothing. */
@@ -15,8 +20,16 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
     runsRoot: z.string(),
     /** Protects the office's key. Without one, a real study uses the keystore. */
     passphrase: z.string().nullable(),
-    /** The folder of the study that the form's `after` names, and the passphrase of its key. */
-    earlier: z.object({ folder: z.string(), passphrase: z.array(z.string()) }).optional(),
+    /** The study that the form's `after` names. */
+    earlier: earlierSchema.optional(),
+  }),
+  /** Creates the study that continues `earlier` after a departure. `view` shows how that one ended. */
+  z.object({
+    kind: z.literal('continue'),
+    earlier: earlierSchema,
+    view: officeViewSchema,
+    folder: z.string(),
+    dataRoot: z.string(),
   }),
   /** Runs the study's server until a `stop` request arrives. */
   z.object({ kind: z.literal('serve'), folder: z.string(), storeRoot: z.string() }),
@@ -48,6 +61,7 @@ export type OfficeWork = z.infer<typeof officeWorkSchema>;
 
 export const officeReplySchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('made'), draft: studyDraftSchema }),
+  z.object({ kind: z.literal('continued'), notes: z.array(wordingSchema) }),
   z.object({ kind: z.literal('listening') }),
   z.object({ kind: z.literal('unlocked') }),
   z.object({ kind: z.literal('saved'), folders: z.array(z.string()) }),

@@ -34,6 +34,7 @@ import {
 } from './study-options.ts';
 import { optionsOfUses, statedUsesSchema } from '../datasets/stated-uses.ts';
 import { adapterOptions } from '../../options/table.ts';
+import { wordingSchema } from '../results/failure-sentence.ts';
 
 const line = z.string().max(400);
 
@@ -46,6 +47,8 @@ export const studyFormSchema = z.strictObject({
   like: runIdSchema.nullable(),
   /** A study of this office, whose key and server the new one shares. `policy` is then optional, and replaces that study's. */
   after: officeIdSchema.optional(),
+  /** True if the hospitals bring other patients than to the study that `after` names. */
+  otherPatients: z.boolean().optional(),
   /** The options of a repeated study that the form has no field for. */
   hidden: hiddenOptionsSchema.optional(),
   task: taskSchema,
@@ -133,7 +136,9 @@ const problemCodes = [
 
 /** A validation problem in one field of the form. `what` is the label or name at fault, or the key of the reason for a `combination`. */
 const formProblemSchema = z.object({
-  field: studyFormSchema.keyof().exclude(['like', 'after', 'hidden', 'isAdapterDefault', 'isEpsilonDefault']),
+  field: studyFormSchema
+    .keyof()
+    .exclude(['like', 'after', 'otherPatients', 'hidden', 'isAdapterDefault', 'isEpsilonDefault']),
   code: z.enum(problemCodes),
   what: z.string().default(''),
 });
@@ -141,8 +146,15 @@ export type FormProblem = z.infer<typeof formProblemSchema>;
 
 /** The terms that a form would produce, or a problem that can only be detected on this computer. */
 export const studyDraftSchema = z.union([
-  /** `differences` is present if the study is based on a simulation, and `padBytes` if its hospitals need pad books of that size. */
-  z.object({ terms: termsSchema, differences: z.array(likeTopicSchema).optional(), padBytes: z.number().optional() }),
+  z.object({
+    terms: termsSchema,
+    /** Present if the study is based on a simulation. */
+    differences: z.array(likeTopicSchema).optional(),
+    /** Present if the hospitals need pad books of this size. */
+    padBytes: z.number().optional(),
+    /** Says what a further study omits, or what its hospitals will withhold. */
+    notes: z.array(wordingSchema).optional(),
+  }),
   z.object({ problem: formProblemSchema }),
 ]);
 export type StudyDraft = z.infer<typeof studyDraftSchema>;

@@ -1,6 +1,7 @@
 // Implements `cloister office continue`, which continues a study with the hospitals that remain after a departure.
 
 import { resolve } from 'node:path';
+import { expectDefined } from '../../../common/base/expect.ts';
 import { renderMessage } from '../../../common/i18n/sentence.ts';
 import type { OfficeNews } from '../../../common/schemas/study/office.ts';
 import { readOfficeFolder, unlocked } from '../../../federation/server/office-folder.ts';
@@ -23,8 +24,8 @@ export async function continueAfterDeparture(named: string, asked: Invocation): 
   const passphrase = await officePassphrase(named, asked);
   const earlier = await unlocked(readOfficeFolder(named), passphrase);
   const warnings: string[] = [];
-  const { folder, submitted, notes } = await continueStudy(earlier, path, {
-    fetchResults: async () => {
+  const { folder, notes } = await continueStudy(earlier, path, {
+    fetchView: async () => {
       const news: OfficeNews[] = [];
       const job = { folder: named, passphrase, storeRoot: context.storeRoot, threads: 1, results: null, order: null };
       await runHospital(
@@ -32,16 +33,17 @@ export async function continueAfterDeparture(named: string, asked: Invocation): 
         context,
         'Stopped before the further study was created.',
       );
-      return news;
+      return expectDefined(
+        news.findLast((one) => one.kind === 'view'),
+        'view',
+      ).view;
     },
     plan: async (flags, labels, form) => await planStudy(flags, context, labels, form && { form }),
-    submit: async (made) => {
-      // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
-      await rememberOffice(context.dataRoot, made.path).catch(() => undefined);
-      return await submit(made, passphrase, asked);
-    },
     release: { records: localRecords(asked), warn: (line) => warnings.push(line) },
   });
+  // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
+  await rememberOffice(context.dataRoot, folder.path).catch(() => undefined);
+  const submitted = await submit(folder, passphrase, asked);
   const { terms } = folder;
   const said = notes.map((note) => renderMessage(note));
   print({ folder: path, termsHash: termsHash(terms), terms, offered: submitted, notes: said, warnings }, [

@@ -46,7 +46,7 @@ export async function offerStudy(folder: string, passphrase: string[], asked: In
 
 export function describeOffered({ hospitals, files }: Offered, terms: StudyTerms): readonly string[] {
   const nameOf = (hospital: string): string => hospitalNameIn(terms, hospital);
-  const data = terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"';
+  const data = terms.isSimulated ? '--data RECORDS' : '--dataset NAME';
   return [
     'The server has the study.',
     ...(hospitals.length === 0
@@ -58,6 +58,7 @@ export function describeOffered({ hospitals, files }: Offered, terms: StudyTerms
       ? []
       : ['Send these hospitals their files privately, and read the confirmation code to each that is new:']),
     ...files.map(({ hospital, file }) => `  ${file}   ${nameOf(hospital)} runs: cloister join FILE ${data}`),
+    ...(terms.channel === 'pad' ? ['The study starts once the server and the hospitals have its pad books.'] : []),
   ];
 }
 

@@ -36,7 +36,6 @@ export async function issuePads(study: string, target: string, asked: Invocation
   const halfBytes = size === null ? padSizesOf(terms).suggested : parseSize(size);
   const passphrase = await officePassphrase(study, asked);
   const made = await issuePadFolders({ folder, hospitals, halfBytes, target, passphrase });
-  const data = terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"';
   const warnings = [
     size === null &&
       terms.recipe.federation.mode === 'split' &&
@@ -46,7 +45,7 @@ export async function issuePads(study: string, target: string, asked: Invocation
     `Each new pad book holds ${formatBytes(halfBytes)} for each direction. Deliver these folders by hand:`,
     ...made.hospitals.map(
       (one) =>
-        `  ${one.folder}   ${hospitalNameIn(terms, one.hospital)} opens it in the app, or runs: cloister join ${basename(one.folder)} ${data}`,
+        `  ${one.folder}   ${hospitalNameIn(terms, one.hospital)} opens it in the app, or runs: cloister join ${basename(one.folder)} --data RECORDS`,
     ),
     `  ${made.forOperator}   the server’s operator follows its README.txt`,
     'Move each hospital’s folder instead of copying it, and never back it up: a one-time pad must not be reused.',

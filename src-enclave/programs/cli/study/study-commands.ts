@@ -88,12 +88,9 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   } = asked.given;
   const after = await earlierStudy(asked);
   const given = { ...after?.flags, ...own };
-  const plan = async (flags: GivenFlags, omitsLinearStage = false) =>
+  const plan = async (flags: GivenFlags, omitsLinearStage: boolean) =>
     await planStudy(flags, context, undefined, undefined, omitsLinearStage);
-  const planned =
-    after === null || otherPatients === true
-      ? { ...(await plan(given)), notes: [] }
-      : await planOnSamePatients(after.folder.terms, given, plan);
+  const planned = await planOnSamePatients(otherPatients === true ? undefined : after?.folder.terms, given, plan);
   const { proposal, like, aboutForm, whyInRounds, line: megabitsPerSecond } = planned;
   const choices = after ? furtherChoices(planned.choices, after.folder, after.server !== null) : planned.choices;
   byFileFlag(asked.given, choices);
@@ -141,7 +138,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...(advice.length > 0 && { advice }),
     },
     [
-      ...describeTerms(terms, { isFull: fullTerms === true }),
+      ...describeTerms(terms, { isFull: fullTerms === true, previous: after?.folder }),
       ...(mode === 'rounds' && linear ? ['', costOfRounds] : []),
       ...reason,
       ...(whyInRounds === undefined ? [] : ['', `The hospitals train in rounds: ${whyInRounds}`]),
@@ -206,7 +203,7 @@ const filesToSend = (terms: StudyTerms, { forOperator, invitations }: SentFiles)
   ...(forOperator === null ? [] : [`  ${forOperator}   the server’s operator runs: cloister serve FILE`]),
   ...invitations.map(
     (file, at) =>
-      `  ${file}   ${terms.names ? hospitalNameIn(terms, everyoneIn(terms)[at] ?? '') : 'the hospital'} runs: cloister join FILE ${terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"'}`,
+      `  ${file}   ${terms.names ? hospitalNameIn(terms, everyoneIn(terms)[at] ?? '') : 'the hospital'} runs: cloister join FILE --data RECORDS`,
   ),
 ];
 
@@ -219,11 +216,6 @@ function nextSteps(path: string, terms: StudyTerms, files: SentFiles | null): re
           `Next, run cloister pad issue ${shellWord(path)} DRIVE, and read the confirmation code to each hospital (by phone, for example).`,
         ]
       : filesToSend(terms, files)),
-    ...(terms.isSimulated
-      ? []
-      : [
-          'Before joining, each hospital imports its data, with an ethics approval for a study of the same title: cloister import FILE',
-        ]),
     ...(files.forOperator === null ? [] : [followHint(path)]),
   ];
 }

@@ -83,7 +83,17 @@ export const consortia: Translation<typeof english> = {
     serverStops: 'Diese Studien verwenden denselben Server und können ebenfalls nicht fortfahren: {{titles}}.',
     sharedKey: 'Die Passphrase gilt auch für {{titles}}, weil die Studien eines Konsortiums denselben Schlüssel haben.',
   },
+  departure: {
+    title: 'Nach dem Austritt fortsetzen',
+    text: 'Eine weitere Studie kann mit dem letzten Modell beginnen und die verbleibenden Runden mit {{names}} trainieren. Jedes dieser Krankenhäuser genehmigt sie.',
+    action: 'Mit den verbleibenden Krankenhäusern fortsetzen',
+    failed: 'Die Studie konnte nicht fortgesetzt werden.',
+    notes: 'Diese Studie setzt eine frühere fort.',
+  },
   form: {
+    otherPatients: 'Die Krankenhäuser bringen andere Patienten ein als in jene Studie',
+    otherPatientsHelp:
+      'Andernfalls verzichtet eine Studie mit anderen Krankenhäusern auf exakte Summen, die sich von den früheren abziehen ließen.',
     help: 'Studienleitung, Krankenhäuser und Server stammen aus der früheren Studie. Jedes Krankenhaus stimmt den neuen Bedingungen zu.',
     title: 'Konsortium',
     use: 'Konsortium und Server von {{title}} verwenden',

@@ -75,7 +75,17 @@ export const consortia = {
     serverStops: 'These studies use the same server, and cannot continue either: {{titles}}.',
     sharedKey: 'The passphrase also applies to {{titles}}, because the studies of a consortium share their key.',
   },
+  departure: {
+    title: 'Continue after the departure',
+    text: 'A further study can start from the last model, and train the remaining rounds with {{names}}. Each of them approves it.',
+    action: 'Continue with the remaining hospitals',
+    failed: 'The study could not be continued.',
+    notes: 'This study continues an earlier one.',
+  },
   form: {
+    otherPatients: 'The hospitals bring other patients than to that study',
+    otherPatientsHelp:
+      'Otherwise a study with different hospitals omits the exact sums that could be subtracted from the earlier ones.',
     help: 'The study office, the hospitals and the server are those of the earlier study. Each hospital agrees to the new terms.',
     title: 'Consortium',
     use: 'Use the consortium and server of {{title}}',
