@@ -333,7 +333,7 @@ describe('a dishonest operator', () => {
     const stored = Buffer.concat([...files.map((path) => readFileSync(path)), ...boxes]);
     expect(boxes).toHaveLength(1);
     for (const secret of secrets.map((one) => expectDefined(one, 'secret')))
-      expect([stored.includes(secret), stored.includes(Buffer.from(secret, 'base64'))]).toEqual([false, false]);
+      expect([stored.indexOf(secret), stored.indexOf(Buffer.from(secret, 'base64'))]).toEqual([-1, -1]);
 
     // It cannot get the offers encrypted to a card of its own either, or bring back an earlier card.
     const invitation = {

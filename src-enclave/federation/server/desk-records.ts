@@ -63,8 +63,10 @@ export class DeskRecords {
   readonly keepCard = async (card: Card): Promise<void> => {
     await this.#change(({ cards, revocations }) => {
       if (cards.some((other) => isDeepStrictEqual(other, card)) || !isSignedCard(card)) return null;
-      const dropped = cards.filter(({ hospital }) => hospital === card.hospital).slice(0, 1 - maxCardsOfHospital);
-      const kept = [...cards.filter((other) => !dropped.includes(other)), card];
+      const dropped = new Set(
+        cards.filter(({ hospital }) => hospital === card.hospital).slice(0, 1 - maxCardsOfHospital),
+      );
+      const kept = [...cards.filter((other) => !dropped.has(other)), card];
       return { cards: kept, revocations: revocations.filter((one) => isListed(kept, one)) };
     });
   };

@@ -36,7 +36,7 @@ function judged(left: string[], change: Partial<OfficeView> = {}, ownTerms: Stud
   };
   const account = accountOf({ party: 'office', terms: ownTerms, view });
   const { obstacle } = continuationOf(ownTerms, view, { ending: account.ending, roundsDone: account.rounds.done });
-  return { account, obstacle, action: actionOf(account, 'continue') };
+  return { view, account, obstacle, action: actionOf(account, 'continue') };
 }
 
 it('offers the remaining hospitals and rounds, and counts no round that was cut short', () => {
@@ -45,6 +45,13 @@ it('offers the remaining hospitals and rounds, and counts no round that was cut 
   expect(describeChoices(account)).toEqual([expect.stringContaining('cloister office continue')]);
   const earlyEnd = { cause: 'departure', left: ['elm'], keeps: 'steps' } satisfies OfficeView['earlyEnd'];
   expect(judged(['elm'], { earlyEnd }).action).toMatchObject({ rounds: 5 });
+});
+
+it('still offers it, and nothing else, once the office has saved the results and disconnected', () => {
+  const { view, action } = judged(['elm']);
+  const actionsIf = (state: 'over' | 'offline') =>
+    accountOf({ party: 'office', terms, view, link: { state, failure: null, isOwnServerOff: false } }).actions;
+  expect([actionsIf('over'), actionsIf('offline')]).toEqual([[action], []]);
 });
 
 it.each([

@@ -174,6 +174,8 @@ export function officeAccount(source: OfficeSource): OfficeAccount {
   const [published, planned] = [view?.completed.at(-1)?.round ?? 0, terms?.recipe.federation.rounds ?? 0];
   const deadlineMs = view?.deadline ? Date.parse(view.deadline) : null;
   const isConnected = link === undefined || link.state === 'connected';
+  // The office disconnects once it has saved the results, and can still continue the study from them.
+  const isPossible = ({ kind }: Action): boolean => isConnected || (link.state === 'over' && kind === 'continue');
   return {
     party: 'office',
     names: source.names ?? terms?.names,
@@ -188,7 +190,7 @@ export function officeAccount(source: OfficeSource): OfficeAccount {
       isUsed: false,
     },
     deadline: known ? deadlineAt(known.terms, trainersIn(known.view), deadlineMs) : { kind: 'none' },
-    actions: known && isConnected ? actionsOf(known.terms, known.view, cause, ending) : [],
+    actions: known ? actionsOf(known.terms, known.view, cause, ending).filter(isPossible) : [],
     next: nextStep(source, cause, state),
   };
 }
