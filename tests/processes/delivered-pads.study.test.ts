@@ -14,6 +14,7 @@ import { writeTinyModel } from '../support/tiny-model.ts';
 import { wardNotes } from '../support/ward-notes.ts';
 
 const hospitals = ['ash', 'birch', 'cedar'];
+const madeSchema = z.object({ termsHash: z.string(), terms: z.object({ id: z.string() }) });
 
 async function padStudy(flags: string) {
   const folder = temporaryFolder();
@@ -38,18 +39,17 @@ async function padStudy(flags: string) {
   const about = `--title Wards --office Office --purpose Test --hospitals ${hospitals.join()} --simulated --channel pad`;
   const task = `--task classification --labels north,south --model ${await writeTinyModel(temporaryFolder())} --licence none`;
   const created = await run(`study study ${about} ${task} ${flags} --server ws://127.0.0.1:${await freePort()} --json`);
-  const { termsHash } = z.object({ termsHash: z.string() }).parse(JSON.parse(created));
   for (const name of hospitals) writeFileSync(join(folder, `${name}.csv`), wardNotes(name, 40));
-  const joinAs = (name: string, more = '') =>
+  const joinAs = (name: string, more = '', { terms, termsHash } = madeSchema.parse(JSON.parse(created))) =>
     start(
-      `join drive/wards-for-${name} --approve ${termsHash} --data ${name}.csv --text note --label ward --threads 1${more}`,
+      `join drive/${terms.id}-for-${name} --approve ${termsHash} --data ${name}.csv --text note --label ward --threads 1${more}`,
     );
   const paths = (pattern: string): string[] => globSync(pattern, { cwd: folder }).map((path) => join(folder, path));
-  return { folder, start, run, joinAs, paths };
+  return { folder, start, run, joinAs, paths, task };
 }
 
 it('waits while pad books are missing or too small, and then trains with the recommended recipe', async () => {
-  const { folder, start, run, joinAs, paths } = await padStudy('--recommended --rounds 2 --epochs 1');
+  const { folder, start, run, joinAs, paths, task } = await padStudy('--recommended --rounds 2 --epochs 1');
   expect(await start('serve study/send/wards.cloister-server').ended).toMatchObject({
     code: 2,
     printed: expect.stringContaining('cloister pad issue'),
@@ -97,4 +97,18 @@ it('waits while pad books are missing or too small, and then trains with the rec
   );
   const secrets = [...unusedPads, ...keys].filter((bytes) => bytes.some(Boolean));
   expect(ofOperator.filter((path) => secrets.some((secret) => readFileSync(path).includes(secret)))).toEqual([]);
+
+  // A further study runs on the same server, which only needs its books.
+  const further = `study further --after study --title Falls --purpose Test ${task} --adapter head --channel pad --json`;
+  const made = madeSchema.parse(JSON.parse(await run(further)));
+  await run('pad issue further drive');
+  expect(
+    paths('drive/falls-operator/*')
+      .map((path) => basename(path))
+      .toSorted(),
+  ).toEqual(['README.txt', 'pads']);
+  for (const path of paths('drive/falls-operator/pads/*'))
+    renameSync(path, join(folder, 'drive/wards-operator/pads', basename(path)));
+  const ends = await Promise.all(hospitals.map(async (name) => await joinAs(name, '', made).ended));
+  expect(ends).toMatchObject(hospitals.map(() => ({ code: 0 })));
 });

@@ -14,6 +14,10 @@ export async function continueForApp(
   { earlier, view, folder, dataRoot }: Extract<OfficeWork, { kind: 'continue' }>,
   cores: number,
 ): Promise<Wording[]> {
+  const before = await unlocked(readOfficeFolder(earlier.folder), earlier.passphrase);
+  // The app cannot give a running server the books of a further study.
+  if (before.terms.channel === 'pad')
+    throw failureFor('option-invalid', 'continueNeedsPads', { folder: earlier.folder });
   const { models: storeRoot, ledger } = dataFolders(dataRoot);
   // This process never opens the stored data, so it passes on no model that has to be checked against it.
   const refuse = (): never => {
@@ -21,7 +25,7 @@ export async function continueForApp(
   };
   const records = { log: openAuditLog(ledger, () => Date.now()), reconcile: refuse, lookUp: refuse };
   const warnings: string[] = [];
-  const { notes } = await continueStudy(await unlocked(readOfficeFolder(earlier.folder), earlier.passphrase), folder, {
+  const { notes } = await continueStudy(before, folder, {
     fetchView: async () => await Promise.resolve(view),
     plan: async (flags, labels, form) => await planStudy(flags, { cores, storeRoot }, labels, form && { form }),
     release: { records, warn: (warning) => warnings.push(warning) },

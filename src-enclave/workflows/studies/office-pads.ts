@@ -47,9 +47,13 @@ export type PadFolders = {
   readonly forOperator: string | null;
 };
 
-/** Returns the path of the operator's file. @throws Failure option-invalid unless the study uses pads and has a server. */
-function expectPadStudy({ path, terms }: OfficeFolder): string {
+/**
+ * Returns the path of the operator's file, or null if the study is submitted to a server that is already running.
+ * @throws Failure option-invalid unless the study uses pads and has a server.
+ */
+function expectPadStudy({ path, terms }: OfficeFolder): string | null {
   if (terms.channel !== 'pad') throw failureFor('option-invalid', 'padsNotUsed');
+  if (terms.consortium?.isSubmitted) return null;
   const file = join(path, officeFolders.send, terms.id + serverFileSuffix);
   if (existsSync(file)) return file;
   throw failureFor('option-invalid', 'padsBeforeInvitation');
@@ -59,6 +63,10 @@ const ofOtherStudy = (folder: string): Failure => failureFor('run-exists', 'padF
 
 function operatorNotes({ terms }: OfficeFolder, name: string): string {
   const isAttested = !terms.isSimulated && terms.unattested === undefined;
+  if (terms.consortium?.isSubmitted)
+    return isAttested
+      ? `Attach this folder to the running image as a further disk (docs/guides/server.md):\n\n  tar --format=ustar -cf pads.tar -C ${name} .\n`
+      : `Copy the files in ${shelfName} into the running server’s folder of pad books. They are encrypted.\n`;
   const start = isAttested
     ? `Add machine.json to this folder (docs/guides/server.md), and attach it to the image as its study disk:\n\n  tar --format=ustar -cf study.tar -C ${name} .`
     : `Start the server beside this folder:\n\n  cloister serve ${name}`;
@@ -73,11 +81,15 @@ const hospitalPath = ({ terms }: OfficeFolder, hospital: string, target: string)
 async function operatorFolder(office: OfficeFolder, target: string): Promise<string> {
   const source = expectPadStudy(office);
   const folder = operatorPath(office, target);
-  const file = join(folder, basename(source));
-  if (existsSync(file) && termsHash(readServerFile(file).terms) !== termsHash(office.terms)) throw ofOtherStudy(folder);
+  if (source !== null) {
+    const file = join(folder, basename(source));
+    if (existsSync(file) && termsHash(readServerFile(file).terms) !== termsHash(office.terms))
+      throw ofOtherStudy(folder);
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    // The image derives the key of its state from this file, so a server that already runs must keep its copy.
+    if (!existsSync(file)) await copyFile(source, file);
+  }
   await mkdir(join(folder, shelfName), { recursive: true, mode: 0o700 });
-  // The image derives the key of its state from this file, so a server that already runs must keep its copy.
-  if (!existsSync(file)) await copyFile(source, file);
   await writeFile(join(folder, 'README.txt'), operatorNotes(office, basename(folder)));
   return folder;
 }

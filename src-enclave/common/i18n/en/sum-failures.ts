@@ -36,5 +36,7 @@ export const sumFailures = {
   continueNoModel: 'This study has no model to start from. Create a further study with the remaining hospitals.',
   continueNeedsStoredData:
     'This computer is also a hospital’s, and the model must be checked against its withdrawals and shared models first. To do that, run cloister office continue with the folder {{folder}}.',
+  continueNeedsPads:
+    'This study uses one-time pads, so its continuation needs new pad books. Run cloister office continue with the folder {{folder}}, and then cloister pad issue.',
   continueComplete: 'This study has completed all its rounds, so its last model is the result.',
 } as const;

@@ -58,7 +58,7 @@ export function describeOffered({ hospitals, files }: Offered, terms: StudyTerms
       ? []
       : ['Send these hospitals their files privately, and read the confirmation code to each that is new:']),
     ...files.map(({ hospital, file }) => `  ${file}   ${nameOf(hospital)} runs: cloister join FILE ${data}`),
-    ...(terms.channel === 'pad' ? ['The study starts once the server and the hospitals have its pad books.'] : []),
+    ...(terms.channel === 'pad' ? ['It needs new pad books, which cloister pad issue creates.'] : []),
   ];
 }
 
