@@ -37,8 +37,8 @@ export const sumFailures = {
   continueNoModel:
     'Diese Studie hat kein Modell, mit dem sich beginnen ließe. Legen Sie eine weitere Studie mit den verbleibenden Krankenhäusern an.',
   continueNeedsStoredData:
-    'Dieser Computer gehört auch zu einem Krankenhaus, und das Modell muss zuerst mit dessen Widerrufen und weitergegebenen Modellen abgeglichen werden. Führen Sie dazu cloister office continue mit dem Ordner {{folder}} aus.',
+    'Dieser Computer gehört auch zu einem Krankenhaus, und das Modell muss zuerst mit dessen Widerrufen und weitergegebenen Modellen abgeglichen werden. Setzen Sie die Studie auf der Kommandozeile fort. Ihr Ordner ist {{folder}}.',
   continueNeedsPads:
-    'Diese Studie verwendet One-Time-Pads, daher braucht ihre Fortsetzung neue Schlüsselbücher. Führen Sie cloister office continue mit dem Ordner {{folder}} und danach cloister pad issue aus.',
+    'Diese Studie verwendet One-Time-Pads, daher braucht ihre Fortsetzung neue Schlüsselbücher. Setzen Sie die Studie auf der Kommandozeile fort. Ihr Ordner ist {{folder}}.',
   continueComplete: 'Diese Studie hat alle Runden abgeschlossen. Ihr letztes Modell ist daher das Ergebnis.',
 };

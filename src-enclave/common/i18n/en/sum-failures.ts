@@ -35,8 +35,8 @@ export const sumFailures = {
   continueRunning: 'This study has not ended. Let it finish with the remaining hospitals, or end it first.',
   continueNoModel: 'This study has no model to start from. Create a further study with the remaining hospitals.',
   continueNeedsStoredData:
-    'This computer is also a hospital’s, and the model must be checked against its withdrawals and shared models first. To do that, run cloister office continue with the folder {{folder}}.',
+    'This computer is also a hospital’s, and the model must be checked against its withdrawals and shared models first. Continue the study on the command line. Its folder is {{folder}}.',
   continueNeedsPads:
-    'This study uses one-time pads, so its continuation needs new pad books. Run cloister office continue with the folder {{folder}}, and then cloister pad issue.',
+    'This study uses one-time pads, so its continuation needs new pad books. Continue it on the command line. Its folder is {{folder}}.',
   continueComplete: 'This study has completed all its rounds, so its last model is the result.',
 } as const;
