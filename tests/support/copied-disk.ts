@@ -36,6 +36,8 @@ const kinds = {
     /^study\/(SIMULATED-)?adapter\/(adapter_config|cloister|decision|text-profile|memorisation)\.json$/,
     /^home\/ledger\/[^/]+$/,
     /^home\/app\/offices\.json$/,
+    // This identity serves only simulated studies. That of real ones is in the stored data.
+    /^home\/simulated-members\/[^/]+\/book\.json$/,
     /^home\/models\/[^/]+\.json$/,
     /(^|\/)\.?lock[^/]*$/,
   ],
