@@ -86,8 +86,9 @@ test('the status bar counts the stored datasets while a study runs', async ({ pa
 
 test('the terms of a study without differential privacy do not cite it as a protection', async ({ page, show }) => {
   await using _opened = await show(scenarioNamed('unattested-invited'));
-  await page.getByRole('button', { name: 'All terms' }).click();
-  await expect(page.getByText('A dishonest operator can request extra totals').first()).toBeVisible();
+  await expect(page.getByText('The operator can falsify results and probe individual texts')).toBeVisible();
+  await page.getByText('All terms', { exact: true }).click();
+  await expect(page.getByText('a dishonest operator can also request extra sums')).toBeVisible();
   await expect(page.getByText('Differential privacy limits this')).toHaveCount(0);
 });
 
