@@ -39,6 +39,6 @@ export const sumFailures = {
   continueNeedsStoredData:
     'Dieser Computer gehört auch zu einem Krankenhaus, und das Modell muss zuerst mit dessen Widerrufen und weitergegebenen Modellen abgeglichen werden. Setzen Sie die Studie auf der Kommandozeile fort. Ihr Ordner ist {{folder}}.',
   continueNeedsPads:
-    'Diese Studie verwendet One-Time-Pads, daher braucht ihre Fortsetzung neue Schlüsselbücher. Setzen Sie die Studie auf der Kommandozeile fort. Ihr Ordner ist {{folder}}.',
+    'Diese Studie verwendet Schlüsselbücher, daher braucht ihre Fortsetzung neue. Setzen Sie die Studie auf der Kommandozeile fort. Ihr Ordner ist {{folder}}.',
   continueComplete: 'Diese Studie hat alle Runden abgeschlossen. Ihr letztes Modell ist daher das Ergebnis.',
 };

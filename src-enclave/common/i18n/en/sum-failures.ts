@@ -37,6 +37,6 @@ export const sumFailures = {
   continueNeedsStoredData:
     'This computer is also a hospital’s, and the model must be checked against its withdrawals and shared models first. Continue the study on the command line. Its folder is {{folder}}.',
   continueNeedsPads:
-    'This study uses one-time pads, so its continuation needs new pad books. Continue it on the command line. Its folder is {{folder}}.',
+    'This study uses pad books, so its continuation needs new ones. Continue it on the command line. Its folder is {{folder}}.',
   continueComplete: 'This study has completed all its rounds, so its last model is the result.',
 } as const;
