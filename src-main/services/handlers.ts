@@ -29,6 +29,7 @@ import type { OfferChecks } from './studies/offer-checks.ts';
 import type { OfficeRuns } from './studies/office-runs.ts';
 import type { StudyRuns } from './studies/study-runs.ts';
 import type { Tickets } from './tickets.ts';
+import { fileToSend, saveFromOffice } from './studies/office-files.ts';
 
 export type Parts = {
   readonly dataRoot: string;
@@ -351,9 +352,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       offer: ({ id }) => offices.offer(id),
       continue: ({ id }) => offices.continue(id),
       serve: ({ id, isOn }) => offices.serve(id, isOn),
-      save: ({ id, what }) => inSaveFolder((folder) => offices.save(id, what, folder)),
+      save: ({ id, what }) =>
+        inSaveFolder(async (target) => await saveFromOffice(await offices.folderOf(id), what, target)),
       takePart: async ({ id, hospital }) =>
-        await studies.open(await offices.fileToSend(id, `${hospital}.cloister-study`)),
+        await studies.open(await fileToSend(await offices.folderOf(id), `${hospital}.cloister-study`)),
       order: ({ id, wish }) => offices.order(id, wish),
       renewPolicy: ({ id, ticket }) => readOnce(ticket, (path) => offices.renewPolicy(id, path)),
       invite: ({ id, hospital, validates }) => offices.invite(id, hospital, validates),

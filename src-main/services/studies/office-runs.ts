@@ -1,17 +1,11 @@
-// Manages the studies for which this computer is the study office. Each has its own process, which holds the key, follows the study to its
-// end and saves the results. The main process relays that process's traffic, as for a hospital, and forwards its events.
+// Manages the studies for which this computer is the study office, and the servers that they share.
 
-import { createHash } from 'node:crypto';
-import { cp, readdir, readFile, stat } from 'node:fs/promises';
-import { basename, dirname, extname, join, resolve } from 'node:path';
+import { readFile, stat } from 'node:fs/promises';
+import { basename, dirname, resolve } from 'node:path';
 import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
-import { asFailure, cancellation, failureFromRecord, type Failure } from '../../../src-enclave/common/base/failure.ts';
+import { cancellation, failureFromRecord } from '../../../src-enclave/common/base/failure.ts';
 import { failureFor } from '../../../src-enclave/common/i18n/failure-messages.ts';
-import { startHospital, type HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
-import type { SealedClass } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
-import type { OfficeNews, OfficeOrder, OfficeTask } from '../../../src-enclave/common/schemas/study/office.ts';
 import type { OfficeRecord, OfficeAction } from '../../../src-enclave/common/schemas/study/office-record.ts';
-import type { FailureRecord } from '../../../src-enclave/common/schemas/results/run-record.ts';
 import {
   forgetOffice,
   knownOffices,
@@ -19,44 +13,27 @@ import {
   removedOffices,
   watchOffices,
 } from '../../../src-enclave/workflows/host/known-offices.ts';
-import { runOfficeWork, startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
+import { runOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
 import { slugOf } from '../../../src-enclave/common/schemas/datasets/record-ids.ts';
-import { officeFolders } from '../../../src-enclave/common/schemas/study/office-work.ts';
 import { invitedDays } from '../../../src-enclave/common/schemas/study/invited-days.ts';
-import type { StudyDraft, StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
+import {
+  maxPolicyBytes,
+  type StudyDraft,
+  type StudyForm,
+} from '../../../src-enclave/common/schemas/study/study-form.ts';
 import type { Saved } from '../../contract/index.ts';
 import { freeName } from '../../../src-enclave/workflows/host/save-place.ts';
-import type { Shell } from '../shell.ts';
 import { invitedHospital, readNames, writeNames } from './added-hospitals.ts';
+import { Office, officeIdOf, type OfficeSurroundings } from './office-entry.ts';
+import { filesToSend } from './office-files.ts';
 import { padCalls, type PadCalls } from './office-pads.ts';
 import { passphraseCalls, type PassphraseCalls } from './office-passphrase.ts';
-import { OfficeServer } from './office-server.ts';
 import { hostOf } from './shared-servers.ts';
 
-type OfficeRunsOptions = {
-  readonly shell: Pick<Shell, 'fork' | 'proxyOf' | 'chooseSaveFolder'>;
-  readonly dataRoot: string;
+type OfficeRunsOptions = OfficeSurroundings & {
   readonly onChanged: (record: OfficeRecord) => void;
   readonly onRemoved: (id: string) => void;
-  readonly onTraffic: (host: string, use: SealedClass | null, up: number, down: number) => void;
-  readonly onConnect: (host: string) => void;
-  readonly onOutput: (line: string) => void;
-  readonly describe: (error: unknown) => FailureRecord;
 };
-
-type PendingOrder = { readonly resolve: () => void; readonly reject: (error: Failure) => void };
-type Office = {
-  readonly folder: string;
-  readonly server: OfficeServer;
-  record: OfficeRecord;
-  /** Empty unless the key has a passphrase and was unlocked. */
-  passphrase: string[];
-  process: HospitalProcess | null;
-  /** The pending promises of commands that the server has not answered yet, oldest first. */
-  asked: PendingOrder[];
-};
-
-const maxPolicyBytes = 1_000_000;
 
 export class OfficeRuns {
   readonly padCalls: PadCalls;
@@ -125,7 +102,7 @@ export class OfficeRuns {
     const earlier = { folder: before.folder, passphrase: before.passphrase };
     const done = await runOfficeWork({ kind: 'continue', earlier, view, folder, dataRoot }, shell.fork, onOutput);
     if (done.kind !== 'continued') throw new TypeError('the office process continued no study');
-    this.#change(this.#add(folder), { notes: done.notes });
+    this.#add(folder).change({ notes: done.notes });
     return await this.#openFurther(folder, before);
   }
 
@@ -146,36 +123,7 @@ export class OfficeRuns {
     const served = [...this.#offices.values()].filter(
       (one) => this.#hostOf(one) === host && one.record.state !== 'over',
     );
-    await Promise.all(served.map(async (one) => await this.#restart(one)));
-  }
-
-  /**
-   * Returns the path of a file in the study's `send` folder.
-   * @throws Failure option-invalid if there is no such file to send.
-   */
-  async fileToSend(id: string, file: string): Promise<string> {
-    const { folder } = await this.#find(id);
-    if ((await filesIn(folder)).includes(file)) return join(folder, officeFolders.send, file);
-    throw failureFor('option-invalid', 'invitationFileMissing', { file });
-  }
-
-  /** Copies the requested file or folder into `target`, under a name that is not yet taken. */
-  async save(id: string, what: 'send' | 'results' | { readonly file: string }, target: string): Promise<Saved> {
-    const { folder, record } = await this.#find(id);
-    const isFolder = typeof what === 'string';
-    const source = isFolder ? join(folder, officeFolders[what]) : await this.fileToSend(id, what.file);
-    const extension = extname(source);
-    const fileName = freeName(
-      target,
-      isFolder ? `${record.folderName}-${what}` : basename(source, extension),
-      extension,
-    );
-    await cp(source, join(target, fileName), { recursive: true, errorOnExist: true, force: false }).catch(
-      (error: unknown) => {
-        throw asFailure(error, 'saving', 'try again');
-      },
-    );
-    return { folderName: basename(target), fileName, checkedAccuracy: null };
+    await Promise.all(served.map(async (one) => await one.restart()));
   }
 
   async folderOf(id: string): Promise<string> {
@@ -195,7 +143,7 @@ export class OfficeRuns {
     await this.#loaded;
     const office = this.#add(resolve(path));
     await this.#begin(office);
-    await this.#waitUntilLoaded(office);
+    await office.loaded();
     const { record } = office;
     if (record.study === null) {
       this.#offices.delete(record.id);
@@ -210,7 +158,7 @@ export class OfficeRuns {
   /** Removes the study from the list without deleting its folder. */
   async remove(id: string): Promise<void> {
     const office = await this.#find(id);
-    await Promise.all([this.#stop(office), office.server.stop()]);
+    await Promise.all([office.stop(), office.server.stop()]);
     await forgetOffice(this.#options.dataRoot, office.folder);
     this.#offices.delete(id);
     this.#options.onRemoved(id);
@@ -219,12 +167,12 @@ export class OfficeRuns {
 
   async listRemoved(): Promise<Pick<OfficeRecord, 'id' | 'folderName'>[]> {
     const folders = await removedOffices(this.#options.dataRoot);
-    return folders.map((folder) => ({ id: idOf(folder), folderName: basename(folder) }));
+    return folders.map((folder) => ({ id: officeIdOf(folder), folderName: basename(folder) }));
   }
 
   /** Puts a removed study back on the list. @throws Failure as for `open`. */
   async restore(id: string): Promise<OfficeRecord> {
-    const folder = (await removedOffices(this.#options.dataRoot)).find((path) => idOf(path) === id);
+    const folder = (await removedOffices(this.#options.dataRoot)).find((path) => officeIdOf(path) === id);
     if (folder === undefined) throw failureFor('study-invalid', 'officeStudyGone');
     return await this.open(folder);
   }
@@ -238,8 +186,9 @@ export class OfficeRuns {
    * @throws Failure server-unreachable, or the server's reason for refusing the command.
    */
   async order(id: string, wish: OfficeAction): Promise<void> {
-    await this.#order(
-      await this.#find(id),
+    await (
+      await this.#find(id)
+    ).order(
       wish.kind === 'wait' ? { kind: 'wait', until: new Date(Date.now() + wish.minutes * 60_000).toISOString() } : wish,
     );
   }
@@ -247,7 +196,7 @@ export class OfficeRuns {
   async renewPolicy(id: string, path: string): Promise<void> {
     const { size } = await stat(path);
     if (size > maxPolicyBytes) throw failureFor('option-invalid', 'policyTooLarge');
-    await this.#order(await this.#find(id), { kind: 'policy', renewal: await readFile(path, 'utf8') });
+    await (await this.#find(id)).order({ kind: 'policy', renewal: await readFile(path, 'utf8') });
   }
 
   /** Creates an invitation in the study's `send` folder. */
@@ -256,22 +205,18 @@ export class OfficeRuns {
     const { folder } = office;
     const { hospital, newName } = invitedHospital(office.record, typed);
     let file: string | null = null;
-    await this.#run(
-      office,
-      { kind: 'invite', hospital, days: invitedDays, ...(validates && { validates }) },
-      (news) => {
-        if (news.kind === 'invited') ({ file } = news);
-      },
-    ).ended;
+    await office.run({ kind: 'invite', hospital, days: invitedDays, ...(validates && { validates }) }, (news) => {
+      if (news.kind === 'invited') ({ file } = news);
+    }).ended;
     const made = file as string | null;
     if (made === null) throw new TypeError('the office process returned no invitation');
     if (newName !== undefined) {
-      this.#change(office, { names: { ...office.record.names, [hospital]: newName } });
+      office.change({ names: { ...office.record.names, [hospital]: newName } });
       await writeNames(folder, office.record.names ?? {});
     }
-    this.#change(office, { files: await filesIn(folder) });
+    office.change({ files: await filesToSend(folder) });
     // A study that had ended now waits for the invited hospital, so the office follows it again.
-    if (office.record.state === 'over' && office.process === null) this.#start(office);
+    if (office.record.state === 'over' && office.process === null) office.start();
     return { folderName: basename(dirname(made)), fileName: basename(made), checkedAccuracy: null };
   }
 
@@ -281,20 +226,20 @@ export class OfficeRuns {
       ({ process, record }) => process !== null || (record.serving !== null && record.servedBy === undefined),
     );
     for (const { process } of open) process?.cut();
-    await Promise.all(open.flatMap((office) => [this.#stop(office), office.server.stop()]));
-    for (const office of open) this.#change(office, { state: 'stopped', failure: null });
+    await Promise.all(open.flatMap((office) => [office.stop(), office.server.stop()]));
+    for (const office of open) office.change({ state: 'stopped', failure: null });
   }
 
   async dispose(): Promise<void> {
     this.#isOver = true;
     this.#unwatch();
     await this.#loaded;
-    await Promise.all([...this.#offices.values()].flatMap((office) => [this.#stop(office), office.server.stop()]));
+    await Promise.all([...this.#offices.values()].flatMap((office) => [office.stop(), office.server.stop()]));
   }
 
   async #load(): Promise<void> {
     for (const folder of await knownOffices(this.#options.dataRoot)) {
-      if (!this.#isOver && !this.#offices.has(idOf(folder))) void this.#begin(this.#add(folder));
+      if (!this.#isOver && !this.#offices.has(officeIdOf(folder))) void this.#begin(this.#add(folder));
     }
   }
 
@@ -314,10 +259,10 @@ export class OfficeRuns {
 
   /** Starts the study's server, if this computer runs it, and then the office process. */
   async #begin(office: Office): Promise<void> {
-    const [files, names] = await Promise.all([filesIn(office.folder), readNames(office.folder)]);
-    this.#change(office, { files, names: { ...names, ...office.record.names } });
+    const [files, names] = await Promise.all([filesToSend(office.folder), readNames(office.folder)]);
+    office.change({ files, names: { ...names, ...office.record.names } });
     if (!this.#isOver) await this.#hostOf(office).server.resume();
-    if (!this.#isOver && office.process === null && this.#offices.has(office.record.id)) this.#start(office);
+    if (!this.#isOver && office.process === null && this.#offices.has(office.record.id)) office.start();
   }
 
   /** Returns the office that owns this one's server, which is the same office unless its study was submitted. */
@@ -331,7 +276,7 @@ export class OfficeRuns {
       const { record } = office;
       if (record.study?.terms.consortium?.isSubmitted !== true) continue;
       const { id: servedBy, serving = null } = hostOf(office, this.#offices.values())?.record ?? {};
-      if (servedBy !== record.servedBy || serving !== record.serving) this.#change(office, { servedBy, serving });
+      if (servedBy !== record.servedBy || serving !== record.serving) office.change({ servedBy, serving });
     }
   }
 
@@ -340,46 +285,34 @@ export class OfficeRuns {
     const disconnections = this.#disconnections;
     const isWanted = (): boolean =>
       !this.#isOver && disconnections === this.#disconnections && this.#offices.has(office.record.id);
-    this.#change(office, { offering: { failure: null } });
+    office.change({ offering: { failure: null } });
     try {
       const host = this.#hostOf(office);
       if (host.server.hasRunHere) await host.server.setWanted(true);
-      await this.#stop(office);
+      await office.stop();
       if (!isWanted()) throw cancellation();
-      this.#change(office, { state: 'connecting', failure: null });
-      const running = this.#run(office, { kind: 'offer', days: invitedDays, byFile: [] }, () => {});
+      office.change({ state: 'connecting', failure: null });
+      const running = office.run({ kind: 'offer', days: invitedDays, byFile: [] }, () => {});
       office.process = running;
       await running.ended.finally(() => {
         if (office.process === running) office.process = null;
       });
       if (running.wasStopped) throw cancellation();
-      this.#change(office, { offering: undefined, files: await filesIn(office.folder) });
+      office.change({ offering: undefined, files: await filesToSend(office.folder) });
     } catch (error) {
-      this.#change(office, { offering: { failure: this.#options.describe(error) } });
+      office.change({ offering: { failure: this.#options.describe(error) } });
     }
-    if (isWanted() && office.process === null) this.#start(office);
+    if (isWanted() && office.process === null) office.start();
   }
 
   #add(folder: string): Office {
-    const id = idOf(folder);
+    const id = officeIdOf(folder);
     const known = this.#offices.get(id);
     if (known !== undefined) return known;
-    const record = { id, folderName: basename(folder), study: null, view: null, failure: null, serving: null } as const;
-    const { shell, dataRoot, onOutput, describe } = this.#options;
-    const work = { kind: 'serve', folder, storeRoot: dataFolders(dataRoot).models } as const;
-    const office: Office = {
-      folder,
-      server: new OfficeServer({
-        folder,
-        start: () => startOfficeWork(work, shell.fork, onOutput),
-        onChanged: (serving) => this.#change(office, { serving }),
-        describe,
-      }),
-      record: { ...record, files: [], state: 'connecting', sinceMs: Date.now() },
-      passphrase: [],
-      process: null,
-      asked: [],
-    };
+    const office: Office = new Office(folder, this.#options, (change) => {
+      if (this.#offices.get(id) === office) this.#options.onChanged(office.record);
+      if ('serving' in change || 'study' in change) this.#showSharedServers();
+    });
     this.#offices.set(id, office);
     return office;
   }
@@ -398,130 +331,7 @@ export class OfficeRuns {
     );
     for (const one of new Set([office, ...sharing])) {
       one.passphrase = office.passphrase;
-      await this.#restart(one);
+      await one.restart();
     }
   }
-
-  /** A submission in progress is left alone, because it starts the office process when it ends. */
-  async #restart(office: Office): Promise<void> {
-    if (office.record.offering?.failure === null) return;
-    await this.#stop(office);
-    this.#start(office);
-  }
-
-  #start(office: Office): void {
-    this.#change(office, { state: 'connecting', failure: null });
-    const running = this.#run(office, null, (news) => this.#handleEvent(office, news));
-    office.process = running;
-    running.ended
-      .then(
-        () => this.#change(office, { state: office.record.view === null ? 'connecting' : 'over', failure: null }),
-        (error: unknown) => {
-          if (!running.wasStopped) this.#change(office, { state: 'failed', failure: this.#options.describe(error) });
-        },
-      )
-      .finally(() => {
-        if (office.process === running) office.process = null;
-        for (const { reject } of office.asked.splice(0)) reject(unreachable());
-      })
-      .catch(() => {});
-  }
-
-  /** Starts an office process that performs `order` or, if that is null, follows the study to its end. */
-  #run(
-    { folder, passphrase }: Office,
-    order: OfficeTask | null,
-    onOffice: (news: OfficeNews) => void,
-  ): HospitalProcess {
-    const { shell, dataRoot, onTraffic, onConnect, onOutput } = this.#options;
-    let host = '';
-    return startHospital({
-      job: {
-        isOffice: true,
-        folder,
-        storeRoot: dataFolders(dataRoot).models,
-        threads: 1,
-        follows: order === null,
-        savesResults: order === null,
-        results: null,
-        order,
-        passphrase,
-      },
-      fork: shell.fork,
-      ...(shell.proxyOf === null ? {} : { proxyOf: shell.proxyOf }),
-      onOffice: (news) => {
-        if (news.kind === 'study') ({ host } = new URL(news.study.server));
-        onOffice(news);
-      },
-      onOutput,
-      onConnect: () => onConnect(host),
-      onBytes: (up, down, use) => onTraffic(host, use, up, down),
-    });
-  }
-
-  #handleEvent(office: Office, news: OfficeNews): void {
-    switch (news.kind) {
-      case 'study':
-        return this.#change(office, {
-          study: news.study,
-          names: { ...office.record.names, ...news.study.terms.names },
-        });
-      case 'view':
-        // The command line may have submitted the study, and written its files, since the folder was read.
-        if (office.record.study?.terms.consortium?.isSubmitted)
-          void filesIn(office.folder).then((files) => this.#change(office, { files }));
-        return this.#change(office, { view: news.view, state: 'connected', failure: null });
-      case 'offline':
-        for (const { reject } of office.asked.splice(0)) reject(unreachable());
-        return this.#change(office, {
-          state: 'offline',
-          failure: { code: news.code, detail: news.message },
-        });
-      case 'carried-out':
-        return office.asked.shift()?.resolve();
-      case 'refused':
-        return office.asked.shift()?.reject(failureFor(news.code, 'serverReported', { reason: news.reason }));
-      case 'saved':
-      case 'reported':
-      case 'invited':
-      case 'offered':
-    }
-  }
-
-  async #order(office: Office, order: OfficeOrder): Promise<void> {
-    const { process, record } = office;
-    if (process === null || record.state !== 'connected') throw unreachable();
-    await new Promise<void>((resolve_, reject) => {
-      office.asked.push({ resolve: resolve_, reject });
-      process.order(order);
-    });
-  }
-
-  #change(office: Office, change: Partial<OfficeRecord>): void {
-    const { record } = office;
-    const isSame = change.state === undefined || change.state === record.state;
-    office.record = { ...record, ...change, sinceMs: isSame ? record.sinceMs : Date.now() };
-    if (this.#offices.get(record.id) === office) this.#options.onChanged(office.record);
-    if ('serving' in change || 'study' in change) this.#showSharedServers();
-  }
-
-  /** Waits until the office process has read the study's folder or has exited. */
-  async #waitUntilLoaded(office: Office): Promise<void> {
-    while (office.record.study === null && office.process !== null)
-      await new Promise((resolve_) => setTimeout(resolve_, 50));
-  }
-
-  async #stop({ process }: Office): Promise<void> {
-    process?.stop();
-    await process?.ended.catch(() => {});
-  }
 }
-
-const idOf = (folder: string): string => createHash('sha256').update(folder).digest('hex').slice(0, 16);
-
-async function filesIn(folder: string): Promise<string[]> {
-  const names = await readdir(join(folder, officeFolders.send)).catch(() => []);
-  return names.filter((name) => /\.cloister-(?:study|server)$/.test(name)).toSorted();
-}
-
-const unreachable = (): Failure => failureFor('server-unreachable', 'serverSilent');

@@ -26,7 +26,6 @@ import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
-import { FilePick } from '../../components/file-pick.tsx';
 import { Note } from '../../components/note.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
@@ -48,6 +47,7 @@ import { PatientLevelChoice } from '../new-simulation/patient-level-choice.tsx';
 import { canAsk, QuestionField } from '../new-simulation/question-field.tsx';
 import type { FieldsProps } from './fields-props.ts';
 import { ModelOwnerFields } from './model-owner-fields.tsx';
+import { PolicyPick } from './policy-pick.tsx';
 
 type TextName = 'title' | 'office' | 'purpose' | 'licence' | 'hospitals' | 'validators' | 'server';
 
@@ -335,18 +335,11 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
   );
 }
 
-export const maxPolicyBytes = 1_000_000;
-
 export function ServerCard(props: FieldsProps): ReactElement {
-  const { form, onChange, errorOf } = props;
+  const { form, onChange } = props;
   const { t, language } = useTexts();
   const field = useField(props);
   const usual = addressHere(useApp((state) => state.offices) ?? []);
-  const [policyName, setPolicyName] = useState<string>();
-  const takePolicy = async (file: File): Promise<void> => {
-    setPolicyName(file.name);
-    onChange({ policy: await file.slice(0, maxPolicyBytes).text() });
-  };
   const choose = (serving: StudyForm['serving']): void => {
     const isTyped = form.server !== usual && form.server !== '';
     onChange({ serving, ...(isTyped ? {} : { server: serving === 'here' ? usual : '' }) });
@@ -379,16 +372,7 @@ export function ServerCard(props: FieldsProps): ReactElement {
           help={t(form.serving === 'here' ? 'newStudy.addressHere' : 'newStudy.address')}
         />
         {form.serving === 'attested' ? (
-          <FilePick
-            label={t('newStudy.fields.policy')}
-            help={t('newStudy.policyHelp')}
-            accept={['.json']}
-            chosen={policyName}
-            error={errorOf('policy')}
-            onPick={([file]) => {
-              if (file !== undefined) void takePolicy(file);
-            }}
-          />
+          <PolicyPick {...props} label={t('newStudy.fields.policy')} help={t('newStudy.policyHelp')} />
         ) : null}
       </div>
     </Card>

@@ -36,6 +36,8 @@ import { optionsOfUses, statedUsesSchema } from '../datasets/stated-uses.ts';
 import { adapterOptions } from '../../options/table.ts';
 import { wordingSchema } from '../results/failure-sentence.ts';
 
+export const maxPolicyBytes = 1_000_000;
+
 const line = z.string().max(400);
 
 export const studyFormSchema = z.strictObject({
@@ -104,7 +106,7 @@ export const studyFormSchema = z.strictObject({
   serving: z.enum(['here', 'simulated', 'attested', 'unattested']),
   server: z.string().max(300),
   /** The text of the attestation policy that an attested server is checked against. */
-  policy: z.string().max(1_000_000).nullable(),
+  policy: z.string().max(maxPolicyBytes).nullable(),
 });
 export type StudyForm = z.infer<typeof studyFormSchema>;
 

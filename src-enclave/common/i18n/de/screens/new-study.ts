@@ -142,6 +142,7 @@ export const newStudy: Translation<typeof english> = {
   address: 'Fragen Sie den Serverbetreiber. Beispiel: wss://study.example.org.',
   policyHelp:
     'Legt fest, welche Server-Hardware und -Software die Krankenhäuser zulassen. Sie erhalten die Datei vom Serverbetreiber.',
+  policyTooLarge: 'Diese Datei ist für eine Attestierungsrichtlinie zu groß.',
   showTerms: 'Bedingungen prüfen',
   termsHelp: 'Die Krankenhäuser sehen diese Bedingungen. Nach dem Anlegen der Studie können Sie sie nicht mehr ändern.',
   make: 'Studie anlegen',

@@ -129,6 +129,7 @@ export const newStudy = {
   addressHere: 'Only this computer can reach 127.0.0.1. For other computers, enter this computer’s network name.',
   address: 'Ask the server operator. Example: wss://study.example.org.',
   policyHelp: 'Lists the server hardware and software that hospitals accept. Ask the server operator for this file.',
+  policyTooLarge: 'This file is too large to be an attestation policy.',
   showTerms: 'Review terms',
   termsHelp: 'Hospitals will see these terms. You cannot change them after creating the study.',
   make: 'Create study',
