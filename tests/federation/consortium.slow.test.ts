@@ -39,6 +39,7 @@ import {
 } from '../support/federation/toy-consortium.ts';
 import { openStewardData, passphrase } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { openAuditLog } from '../../src-enclave/security/ledger/audit-log.ts';
 
 const four = [...threeHospitals, 'elm'];
 
@@ -145,7 +146,7 @@ describe('known members', () => {
     const stolen = expectDefined(await ash.book.read(), 'book');
     await thief.book.update(() => stolen);
     await submit();
-    await replaceIdentity(ash.book);
+    await replaceIdentity(ash.book, openAuditLog(temporaryFolder(), Date.now));
     await ash.fetch();
     expect(await thief.take(await thief.fetch())).toEqual({
       studies: [],
@@ -172,7 +173,7 @@ describe('known members', () => {
 
   it('can be forgotten, and are then new', async () => {
     const { ash, birch, cedar, submit } = await founded();
-    await forgetMember(ash.book, ash.id, 'birch');
+    await forgetMember(ash.book, ash.id, 'birch', openAuditLog(temporaryFolder(), Date.now));
     await submit();
     beside(joinAll([birch, cedar]));
     await expect(joinOffer(ash)).rejects.toMatchObject(refusal('members-not-confirmed', /birch is new/));

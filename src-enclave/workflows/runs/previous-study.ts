@@ -9,6 +9,8 @@ import type { CheckedInvitation } from '../../security/channel/invitation.ts';
 import { StudyFolder } from './study-folder.ts';
 import { softwareOfStudy } from './study-software.ts';
 
+export type ApprovedStudy = { readonly folder: StudyFolder; readonly termsHash: string; readonly atMs: number };
+
 /** A damaged study must not keep a hospital from reading new terms. The comparison names the study that it used instead. */
 function skipDamaged(error: unknown): null {
   if (error instanceof Failure) return null;
@@ -16,7 +18,7 @@ function skipDamaged(error: unknown): null {
 }
 
 /** Returns the studies that have an approval, the most recently approved first. */
-async function approvedStudies(dataRoot: string) {
+export async function approvedStudies(dataRoot: string): Promise<ApprovedStudy[]> {
   const entries = await readdir(dataFolders(dataRoot).studies, { withFileTypes: true }).catch((error: unknown) => {
     if (hasCode(error, 'ENOENT')) return [];
     throw asFailure(error, 'reading the studies', 'try again');
@@ -35,8 +37,10 @@ async function approvedStudies(dataRoot: string) {
  * Returns the other study of the same office key and hospital that was approved last, or null if there is none. If the hospital has
  * approved this study too, only earlier approvals count.
  */
-export async function previousStudy(dataRoot: string, checked: CheckedInvitation): Promise<PreviousStudy | null> {
-  const approved = await approvedStudies(dataRoot);
+export async function previousStudy(
+  approved: readonly ApprovedStudy[],
+  checked: CheckedInvitation,
+): Promise<PreviousStudy | null> {
   const ownMs = approved.find(({ termsHash }) => termsHash === checked.termsHash)?.atMs ?? Infinity;
   for (const { folder, termsHash, atMs } of approved) {
     if (termsHash === checked.termsHash || atMs > ownMs) continue;

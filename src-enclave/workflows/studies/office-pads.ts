@@ -81,15 +81,13 @@ const hospitalPath = ({ terms }: OfficeFolder, hospital: string, target: string)
 async function operatorFolder(office: OfficeFolder, target: string): Promise<string> {
   const source = expectPadStudy(office);
   const folder = operatorPath(office, target);
+  await mkdir(join(folder, shelfName), { recursive: true, mode: 0o700 });
   if (source !== null) {
     const file = join(folder, basename(source));
-    if (existsSync(file) && termsHash(readServerFile(file).terms) !== termsHash(office.terms))
-      throw ofOtherStudy(folder);
-    await mkdir(folder, { recursive: true, mode: 0o700 });
     // The image derives the key of its state from this file, so a server that already runs must keep its copy.
     if (!existsSync(file)) await copyFile(source, file);
+    else if (termsHash(readServerFile(file).terms) !== termsHash(office.terms)) throw ofOtherStudy(folder);
   }
-  await mkdir(join(folder, shelfName), { recursive: true, mode: 0o700 });
   await writeFile(join(folder, 'README.txt'), operatorNotes(office, basename(folder)));
   return folder;
 }

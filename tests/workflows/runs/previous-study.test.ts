@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { makeInvitation, readInvitation } from '../../../src-enclave/security/channel/invitation.ts';
-import { previousStudy } from '../../../src-enclave/workflows/runs/previous-study.ts';
+import { approvedStudies, previousStudy } from '../../../src-enclave/workflows/runs/previous-study.ts';
 import { agreementSchema, StudyFolder } from '../../../src-enclave/workflows/runs/study-folder.ts';
 import { fakeContext } from '../../programs/cli/support/fake-context.ts';
 import type { TermsChange } from '../../support/federation/changed-terms.ts';
@@ -36,7 +36,7 @@ async function store(dataRoot: string, { bytes, checked }: ReturnType<typeof inv
 it('is the last approved study of the same office key and hospital', async () => {
   const dataRoot = temporaryFolder();
   const next = invited('next');
-  const lastId = async () => (await previousStudy(dataRoot, next.checked))?.terms.id;
+  const lastId = async () => (await previousStudy(await approvedStudies(dataRoot), next.checked))?.terms.id;
   expect(await lastId()).toBeUndefined();
   await store(dataRoot, invited('other-office', {}, { office: generateKeyPairSync('ed25519').privateKey }), 90);
   await store(dataRoot, invited('other-hospital', {}, { hospital: 'birch' }), 80);

@@ -3,7 +3,6 @@
 import { resolve } from 'node:path';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { renderMessage } from '../../../common/i18n/sentence.ts';
-import type { OfficeNews } from '../../../common/schemas/study/office.ts';
 import { readOfficeFolder, unlocked } from '../../../federation/server/office-folder.ts';
 import { termsHash } from '../../../security/channel/invitation.ts';
 import { rememberOffice } from '../../../workflows/host/known-offices.ts';
@@ -11,9 +10,9 @@ import { continueStudy } from '../../../workflows/studies/continue-study.ts';
 import type { Invocation } from '../invocation.ts';
 import { optionalText } from '../read-flags.ts';
 import { localRecords } from '../train/local-records.ts';
+import { askOffice } from './ask-office.ts';
 import { describeOffered } from './offer-command.ts';
 import { officePassphrase } from './office-passphrase.ts';
-import { runHospital } from './run-hospital-process.ts';
 import { followHint, submit } from './study-after.ts';
 import { planStudy } from './study-choices.ts';
 
@@ -26,11 +25,9 @@ export async function continueAfterDeparture(named: string, asked: Invocation): 
   const warnings: string[] = [];
   const { folder, notes } = await continueStudy(earlier, path, {
     fetchView: async () => {
-      const news: OfficeNews[] = [];
-      const job = { folder: named, passphrase, storeRoot: context.storeRoot, threads: 1, results: null, order: null };
-      await runHospital(
-        { job: { ...job, isOffice: true, follows: false, savesResults: true }, onOffice: (one) => news.push(one) },
-        context,
+      const news = await askOffice(
+        { folder: named, passphrase, order: null },
+        asked,
         'Stopped before the further study was created.',
       );
       return expectDefined(

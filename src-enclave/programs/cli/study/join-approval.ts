@@ -6,7 +6,7 @@ import { saySoftware } from '../../../common/i18n/software-messages.ts';
 import { confirmationCode } from '../../../common/schemas/study/key-code.ts';
 import { localDate } from '../../../reports/local-time.ts';
 import type { CheckedInvitation } from '../../../security/channel/invitation.ts';
-import { previousStudy } from '../../../workflows/runs/previous-study.ts';
+import { approvedStudies, previousStudy } from '../../../workflows/runs/previous-study.ts';
 import { softwareOfStudy } from '../../../workflows/runs/study-software.ts';
 import type { Invocation } from '../invocation.ts';
 import { optionalText } from '../read-flags.ts';
@@ -26,7 +26,7 @@ async function showTerms(
   const isFull = given['fullTerms'] === true;
   const { cost, warnings, details } = await costBeforeApproval(invitation, asked);
   const software = (await softwareOfStudy(folder, checked)) ?? undefined;
-  const previous = (await previousStudy(context.dataRoot, checked)) ?? undefined;
+  const previous = (await previousStudy(await approvedStudies(context.dataRoot), checked)) ?? undefined;
   const display = { hospital, validates, software, previous, cost };
   const identity = [
     '',

@@ -33,17 +33,14 @@ const forget: Action = async (all, asked, name) => {
   const member = identifierOf(tidyName(name));
   const knowing = all.filter(({ consortium }) => consortium.members.some(({ hospital }) => hospital === member));
   if (knowing.length === 0) throw new Failure('option-invalid', `${name} is not known. See cloister members list.`);
-  for (const { book, consortium } of knowing) await forgetMember(book, consortium, member);
-  const object = { kind: 'hospital', id: member };
-  await logOf(asked).append({ action: 'member.forgotten', role: 'steward', outcome: 'done', object });
+  for (const { book, consortium } of knowing) await forgetMember(book, consortium, member, logOf(asked));
   asked.print({ forgotten: member }, `Forgot ${name}. The next study with it needs a comparison of the members’ code.`);
 };
 
 const replace: Action = async (all, asked) => {
   if (all.length === 0)
     throw new Failure('option-invalid', 'This computer belongs to no consortium, so it has no identity.');
-  for (const book of new Set(all.map((one) => one.book))) await replaceIdentity(book);
-  await logOf(asked).append({ action: 'identity.replaced', role: 'steward', outcome: 'done' });
+  for (const book of new Set(all.map((one) => one.book))) await replaceIdentity(book, logOf(asked));
   const failures = await checkOffers(all, asked);
   asked.print({ serversTold: all.length - failures.length, serversNotTold: failures.length }, [
     'This hospital has a new identity, and has revoked the old one. Make a new backup.',

@@ -13,8 +13,8 @@ import { readOfficeFolder } from '../../../federation/server/office-folder.ts';
 import { termsHash } from '../../../security/channel/invitation.ts';
 import type { GivenFlags, Invocation } from '../invocation.ts';
 import { optionalText, wholeNumber } from '../read-flags.ts';
+import { askOffice } from './ask-office.ts';
 import { officePassphrase } from './office-passphrase.ts';
-import { runHospital } from './run-hospital-process.ts';
 
 export type Offered = Omit<Extract<OfficeNews, { kind: 'offered' }>, 'kind'>;
 
@@ -29,14 +29,12 @@ export function byFileFlag(given: GivenFlags, terms: Pick<StudyTerms, 'hospitals
 
 /** @throws Failure. */
 export async function offerStudy(folder: string, passphrase: string[], asked: Invocation): Promise<Offered> {
-  const { given, context } = asked;
+  const { given } = asked;
   const days = wholeNumber(given, 'days') ?? invitedDays;
   const order = { kind: 'offer', days, byFile: byFileFlag(given, readOfficeFolder(folder).terms) } as const;
-  const job = { folder, passphrase, order, storeRoot: context.storeRoot, threads: 1, results: null };
-  const news: OfficeNews[] = [];
-  await runHospital(
-    { job: { ...job, isOffice: true, follows: false, savesResults: false }, onOffice: (one) => news.push(one) },
-    context,
+  const news = await askOffice(
+    { folder, passphrase, order },
+    asked,
     'Stopped before the server had confirmed the study.',
   );
   const offered = news.find((one) => one.kind === 'offered');

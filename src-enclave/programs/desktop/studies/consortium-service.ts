@@ -48,14 +48,11 @@ export function consortiumHandlers(
     },
 
     async forgetMember({ consortium, member }) {
-      await forgetMember(await bookOf(consortium), consortium, member);
-      const object = { kind: 'hospital', id: member };
-      await log.append({ action: 'member.forgotten', role: 'steward', outcome: 'done', object });
+      await forgetMember(await bookOf(consortium), consortium, member, log);
     },
 
     async replaceIdentity({ consortium }) {
-      await replaceIdentity(await bookOf(consortium));
-      await log.append({ action: 'identity.replaced', role: 'steward', outcome: 'done' });
+      await replaceIdentity(await bookOf(consortium), log);
     },
   };
 }

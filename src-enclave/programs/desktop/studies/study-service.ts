@@ -26,7 +26,7 @@ import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { strictest } from '../../../workflows/runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../../workflows/runs/compute/shielded-engine.ts';
 import { approveSoftware, softwareOfStudy } from '../../../workflows/runs/study-software.ts';
-import { previousStudy } from '../../../workflows/runs/previous-study.ts';
+import { approvedStudies, previousStudy, type ApprovedStudy } from '../../../workflows/runs/previous-study.ts';
 import { eventsOfFolder } from '../../../security/storage/study-events.ts';
 import { effectivePrivacy } from '../../hospital/hospital-site.ts';
 import { adapterFolderIn } from '../../hospital/open-study-resources.ts';
@@ -77,11 +77,11 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
   const { dataRoot, openDataset, padFolder, records, nowMs } = options;
   const root = dataFolders(dataRoot).studies;
 
-  const recordOf = async (id: string): Promise<StudyRecord> => {
+  const recordOf = async (id: string, approved?: readonly ApprovedStudy[]): Promise<StudyRecord> => {
     const folder = StudyFolder.of(dataRoot, id);
     const checked = await folder.invitation();
     const software = await softwareOfStudy(folder.path, checked);
-    const previous = await previousStudy(dataRoot, checked);
+    const previous = await previousStudy(approved ?? (await approvedStudies(dataRoot)), checked);
     return {
       ...toRecord(id, checked, await folder.agreement(), await folder.leftAtMs()),
       ...(software && { software }),
@@ -122,10 +122,11 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       });
       const studies: StudyRecord[] = [];
       const damaged: string[] = [];
+      const approved = await approvedStudies(dataRoot);
       for (const name of names.toSorted((a, b) => a.localeCompare(b, 'en'))) {
         if (!studyIdSchema.safeParse(name).success || !StudyFolder.of(dataRoot, name).hasInvitation()) continue;
         try {
-          studies.push(await recordOf(name));
+          studies.push(await recordOf(name, approved));
         } catch (error) {
           if (!(error instanceof Failure)) throw error;
           damaged.push(name);
@@ -334,7 +335,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
 
     ...uses,
   };
-  return { handlers, record: recordOf, adapter };
+  return { handlers, record: async (id) => await recordOf(id), adapter };
 }
 
 type Table = Extract<Agreement['data'], { path: string }>;

@@ -16,9 +16,11 @@ import { newSeed, type BookStore, type Consortium, type MemberBook } from '../..
 import type { CheckedInvitation } from '../../../security/channel/invitation.ts';
 import { Identity } from '../../../security/consortium/identity.ts';
 import { makeCard } from '../../../security/consortium/offers.ts';
+import type { AuditLog } from '../../../security/ledger/audit-log.ts';
 import { grantJson } from '../../../security/storage/key-grant.ts';
 
 type Place = Pick<ConsortiumId, 'officeKey' | 'hospital'>;
+type Log = Pick<AuditLog, 'append'>;
 type Confirmed = Extract<MemberQuestion, { kind: 'confirmed' }>['members'];
 
 export const identityOf = ({ seed }: MemberBook): Identity => new Identity(Buffer.from(seed, 'base64'));
@@ -131,19 +133,22 @@ export async function consortiaIn(store: BookStore): Promise<readonly Consortium
 }
 
 /** Forgets a member, whose next study then needs the members' code again. */
-export async function forgetMember(store: BookStore, place: Place, member: string): Promise<void> {
+export async function forgetMember(store: BookStore, place: Place, member: string, log: Log): Promise<void> {
   await store.update((book) => {
     const before = consortiumIn(book, place);
     return withConsortium(book, { ...before, known: before.known.filter(({ hospital }) => hospital !== member) });
   });
+  const object = { kind: 'hospital', id: member };
+  await log.append({ action: 'member.forgotten', role: 'steward', outcome: 'done', object });
 }
 
 /** Revokes the hospital's identity and gives it a new one. Each consortium's server is told when the hospital next asks it for offers. */
-export async function replaceIdentity(store: BookStore): Promise<void> {
+export async function replaceIdentity(store: BookStore, log: Log): Promise<void> {
   await store.update((book) => ({
     ...book,
     seed: newSeed(),
     revocations: [...book.revocations, identityOf(book).revoke()].slice(-100),
     consortia: book.consortia.map((consortium) => ({ ...consortium, cards: [] })),
   }));
+  await log.append({ action: 'identity.replaced', role: 'steward', outcome: 'done' });
 }
