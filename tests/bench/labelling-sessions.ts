@@ -14,45 +14,55 @@ import { ActiveLearner } from '../../src-enclave/workflows/runs/labelling/follow
 import type { LabelledText, LabelModel } from '../../src-enclave/workflows/runs/labelling/label-model.ts';
 import { openTextReader, type TextReader } from '../../src-enclave/workflows/runs/labelling/text-reader.ts';
 import { binaryAuroc } from '../../src-enclave/ml/training/evaluation/metrics.ts';
+import { notesModel } from '../../src-enclave/common/options/built-in-models.ts';
 
 const reportSchema = z.object({ text: z.string(), part: z.string(), labels: z.array(z.string()) });
-const spansSchema = z.object({ directions: z.instanceof(Int8Array), offsets: z.instanceof(Int32Array) });
-const textSchema = z.object({ vectors: z.instanceof(Float32Array), source: z.array(z.string()), spans: spansSchema });
+const textSchema = z.object({ vectors: z.instanceof(Float32Array), source: z.array(z.string()) });
 
-/** Encodes the reports and descriptions once. @param cache A file that keeps the encoded texts for later runs. */
-export async function openCodiEsp(folder: string, descriptions: readonly string[], cache: string | undefined) {
-  const lines = readFileSync(join(folder, 'codiesp-en.jsonl'), 'utf8').trim().split('\n');
-  const reports = lines.map((line) => reportSchema.parse(JSON.parse(line)));
+/** Encodes texts once, and returns a reader that knows them. @param cache A file that keeps the encoded texts for later runs. */
+export async function readOnce(all: readonly string[], descriptions: readonly string[], cache: string | undefined) {
   const isCached = cache !== undefined && existsSync(cache);
   const texts = z.map(z.string(), textSchema).parse(isCached ? deserialize(readFileSync(cache)) : new Map());
-  const missing = [...reports.map(({ text }) => text), ...descriptions].filter((text) => !texts.has(text));
-  const real = await openTextReader({ cores: availableParallelism(), storeRoot: join(tmpdir(), 'no-models') });
-  for (const first of missing) {
-    const [read] = await real.read([{ first, second: null }], undefined, { hasSpans: true });
-    texts.set(first, textSchema.parse(read));
-  }
+  const { size } = texts;
+  const real = await openTextReader({ cores: availableParallelism(), storeRoot: join(tmpdir(), 'no-models') }, notesModel);
+  for (const first of all.filter((text) => !texts.has(text)))
+    texts.set(first, textSchema.parse((await real.read([{ first, second: null }]))[0]));
+  for (const description of descriptions.filter((text) => !texts.has(text)))
+    texts.set(description, { vectors: new Float32Array(await real.describe(description)), source: [] });
   await real.dispose();
-  if (cache !== undefined && missing.length > 0) writeFileSync(cache, serialize(texts));
+  if (cache !== undefined && texts.size > size) writeFileSync(cache, serialize(texts));
   const textOf = (text: string) => expectDefined(texts.get(text), 'text');
   const reader: TextReader = {
     width: real.width,
     read: async (rows) => await Promise.resolve(rows.map(({ first }) => textOf(first))),
+    describe: async (description) => await Promise.resolve(textOf(description).vectors),
     dispose: async () => undefined,
   };
-  return { reports, textOf, reader };
+  return { textOf, reader };
+}
+
+export const readCodiEsp = (folder: string) =>
+  readFileSync(join(folder, 'codiesp-en.jsonl'), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => reportSchema.parse(JSON.parse(line)));
+
+export async function openCodiEsp(folder: string, cache: string | undefined) {
+  const reports = readCodiEsp(folder);
+  const texts = reports.map(({ text }) => text);
+  return { reports, ...(await readOnce(texts, [], cache)) };
 }
 
 type Task = {
   /** The beginnings of ICD-10 codes. One makes a yes/no task, and several make a multi-label task. */
   readonly codes: readonly string[];
   readonly seed: number;
-  readonly description?: string | undefined;
   readonly proposes?: boolean;
 };
 
 export async function startSession(
   { reports, textOf, reader }: Awaited<ReturnType<typeof openCodiEsp>>,
-  { codes, seed, description, proposes = true }: Task,
+  { codes, seed, proposes = true }: Task,
 ) {
   const isMultiLabel = codes.length > 1;
   const all = reports.map(({ text, part, labels: own }, row) => {
@@ -77,7 +87,7 @@ export async function startSession(
     openReader,
     onChanged: () => {},
   });
-  learner.describe(description ?? null);
+  learner.describe(null);
   await learner.settled();
   const inPart = (wanted: string) => [...given.values()].filter(({ part }) => part === wanted);
   return {
@@ -85,11 +95,7 @@ export async function startSession(
     shape: { width: reader.width, classes: labels.length, isMultiLabel, names: labels },
     test: all.filter(({ isTest }) => isTest),
     pool,
-    /** Returns the model that the rows are ranked by. With a description it scores only the first label. */
-    ranker: (): LabelModel | null => {
-      const { fitted, blend } = learner.ranking.models;
-      return blend ? (text) => [blend(text, fitted?.(text) ?? null)] : fitted;
-    },
+    ranker: (): LabelModel | null => learner.ranking.models.fitted,
     labelled: () => inPart('train'),
     aside: () => inPart('test'),
     /** Labels ten more rows and then lets the model catch up, as it would for a very fast annotator. */

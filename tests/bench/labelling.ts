@@ -20,7 +20,7 @@ const { values, positionals } = parseArgs({
   },
 });
 const say = (line: string): boolean => process.stdout.write(`${line}\n`);
-const codiEsp = await openCodiEsp(expectDefined(positionals[0], 'DATA_FOLDER'), [], values.vectors);
+const codiEsp = await openCodiEsp(expectDefined(positionals[0], 'DATA_FOLDER'), values.vectors);
 
 const chaptersOf: Readonly<Record<string, readonly string[]>> = {
   cancer: ['C'],

@@ -22,6 +22,7 @@ import { train } from '../../src-enclave/workflows/runs/train.ts';
 import { simulateHere } from '../support/simulate-here.ts';
 import { FrozenModel, isLinearProbe } from '../../src-enclave/ml/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { rareCodes } from './rare-codes.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -60,25 +61,6 @@ const splitSchema = z.object({
 });
 const splits = z.record(z.string(), z.unknown()).parse(JSON.parse(readFileSync(join(folder, 'splits.json'), 'utf8')));
 
-/** Findings that 2.5 to 4.6% of CodiEsp's reports have. */
-const rareCodes: Readonly<Record<string, string>> = {
-  A15: 'tuberculosis',
-  B19: 'viral hepatitis',
-  C64: 'kidney cancer',
-  E66: 'obesity',
-  E78: 'hyperlipidemia',
-  F10: 'alcohol abuse',
-  F32: 'depression',
-  G40: 'epilepsy',
-  I25: 'ischemic heart disease',
-  I48: 'atrial fibrillation',
-  I82: 'venous thrombosis',
-  J18: 'pneumonia',
-  J90: 'pleural effusion',
-  K56: 'intestinal obstruction',
-  N17: 'acute kidney failure',
-  R13: 'dysphagia',
-};
 const meanings: Readonly<Record<string, string>> = {
   ade: 'yes=adverse effect caused by a drug',
   cancer: 'cancer=cancer, malignant tumor',

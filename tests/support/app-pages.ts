@@ -100,6 +100,7 @@ export async function openScenario(
       .or(tab)
       .or(chosenFilePage)
       .or(letter)
+      .or(page.getByRole('button', { name: 'Create study' }))
       .first()
       .waitFor();
     await double.services.dispatch('settings.change', { language });

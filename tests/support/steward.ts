@@ -159,6 +159,7 @@ const readerInTest: TextReader = {
     await Promise.resolve(
       texts.map(({ first }) => ({ vectors: Float32Array.of(1, first.length % 2), source: [first] })),
     ),
+  describe: async () => await Promise.resolve(new Float32Array(6)),
   dispose: async () => undefined,
 };
 

@@ -32,6 +32,7 @@ import {
   labelAnswerSchema,
   labellingProgressSchema,
   labellingViewSchema,
+  rankedPageSchema,
 } from '../schemas/datasets/labelling.ts';
 import { privacyAccountSchema } from '../schemas/dp/dp-plan.ts';
 import {
@@ -144,6 +145,8 @@ export const labellingCalls = {
   describe: invoke(dataset.extend({ description: descriptionSchema }), labellingViewSchema),
   /** Shows one of the listed matches next. */
   choose: invoke(dataset.extend({ row: labelAnswerSchema.shape.row }), labellingViewSchema),
+  /** Returns a page of the unlabelled training rows, with the best match first. */
+  ranked: invoke(dataset.extend({ page: z.int().nonnegative() }), rankedPageSchema),
   /** Returns the dataset version that has all labels so far, creating a new version if the labels have changed. */
   keep: invoke(dataset, z.object({ version: z.int().positive() })),
   /** Ends the labelling session and releases its model. */

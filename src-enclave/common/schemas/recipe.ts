@@ -13,6 +13,7 @@ import { minOtherRowsSchema } from '../wire/masked-steps.ts';
 import { dpScheduleSchema, wantedPrivacySchema } from './dp/dp-plan.ts';
 import { targetSensitivitySchema } from './results/decision.ts';
 import { taskNames } from './tasks/index.ts';
+import { maxLabels } from './tasks/max-labels.ts';
 
 export const taskSchema = z.enum(taskNames);
 
@@ -25,7 +26,11 @@ export const sparseSchema = z.strictObject({
   ratio: z.number().positive().max(1),
   ranking: z.enum(adapterOptions.spfRanking.values),
 });
+const keywordsSchema = z.array(z.string()).min(1).max(maxLabels);
+
 const splitLinearSchema = linearTermsSchema.pick({ words: true, revision: true, tuningFactor: true }).extend({
+  /** The recipe's `keywords`. Hospitals send what these find in a text with its words. */
+  keywords: keywordsSchema.optional(),
   usesAllRows: linearTermsSchema.shape.usesAllRows,
   hasIntercepts: linearTermsSchema.shape.hasIntercepts,
   /** The planned epochs of fine-tuning, divided by the number of rounds. */
@@ -143,6 +148,8 @@ export const recipeSchema = z.strictObject({
   dpSgd: dpScheduleSchema.optional(),
   /** The labels whose `meanings` the initial head was computed from. Absent if it starts from random values. */
   describedLabels: z.array(z.string()).optional(),
+  /** The description of each of `describedLabels`, if the model reads their keywords. */
+  keywords: keywordsSchema.optional(),
   /** Present if the model is split: hospitals send hidden states, and the server trains the layers above the cut. */
   split: splitSchema.optional(),
   /** The settings of federated training, or null for centralised training. */

@@ -49,8 +49,8 @@ export const cutTextSchema = z
     person: z.int().nonnegative().optional(),
     /** With a linear stage: which of its five cross-validation folds a training text is in. */
     fold: z.int().min(0).max(4).optional(),
-    /** With word features: for the text, or each text of a pair, its sorted words in each of the three scopes (a `WordBag`). */
-    words: z.array(z.array(z.string()).length(3).readonly()).min(1).max(2).optional(),
+    /** With word features: for the text, or each text of a pair, its sorted words in each of the three scopes, and its keywords (a `WordBag`). */
+    words: z.array(z.array(z.string()).min(3).max(4).readonly()).min(1).max(2).optional(),
   })
   .refine(({ tokens, windows = [tokens] }) => windows.reduce((sum, length) => sum + length, 0) === tokens)
   .refine(({ tokens, tags }) => tags === undefined || tags.length === tokens)

@@ -115,6 +115,7 @@ const factsSchema = z.object({
   hasLearned: z.boolean(),
   isUnsolved: z.boolean(),
   hasRandomHead: z.boolean().optional(),
+  hasFewLabels: z.boolean().optional(),
 });
 
 export const linearStateSchema = z.object({

@@ -80,7 +80,8 @@ export async function planWithLinearStage(
   const { revision, hasIntercepts } = linear;
   const rows = texts.length;
   const task = linearTaskOf(recipe, linear, [...headParameterNames]);
-  const site = new BagSite({ ...labelSpace, train: texts, validation: heldOut, encoder, revision, hasIntercepts });
+  const model = { ...labelSpace, encoder, revision, hasIntercepts, start: task.start };
+  const site = new BagSite({ ...model, train: texts, validation: heldOut });
   const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
   const fit = async (countsWords: boolean) => {
     const stage = await site.run(

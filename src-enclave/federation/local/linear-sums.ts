@@ -22,8 +22,9 @@ import { hasShapes } from '../shared/tensor-checks.ts';
 import { invalid } from '../participants/participant-notices.ts';
 import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { labelledCount } from '../../ml/training/batching/collate.ts';
+import { descriptionStartOf, type Described } from '../../ml/training/head-first/description-start.ts';
 
-type Rows = SumTerms & { readonly texts: readonly EncodedText[] };
+type Rows = SumTerms & { readonly recipe: Described; readonly texts: readonly EncodedText[] };
 
 export type LinearHost<Event> = {
   readonly terms: LinearOptions<Event>['terms'];
@@ -123,7 +124,7 @@ export function linearSums<Event>(
         const termKey = Buffer.from(membership.shared, 'base64');
         const { revision, hasIntercepts } = terms;
         const model = frozen
-          ? { ...frozen.labelSpace, encoder: frozen.encoder }
+          ? { ...frozen.labelSpace, encoder: frozen.encoder, start: descriptionStartOf(rows.recipe) }
           : { classes: form?.fields.length ?? 0, isMultiLabel: true, form };
         site = new LinearSite({ ...model, train, validation, termKey, revision, hasIntercepts });
         check = onSwapped && labelCheck({ ...model, train, revision });

@@ -6,6 +6,7 @@ import type { LinearTask } from '../../ml/training/linear/fit-linear.ts';
 import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';
 import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
 import { hasLabelSets, hasPair } from '../../common/schemas/tasks/index.ts';
+import { descriptionStartOf } from '../../ml/training/head-first/description-start.ts';
 
 export const linearTaskOf = (
   recipe: Recipe,
@@ -16,6 +17,7 @@ export const linearTaskOf = (
   isMultiLabel: hasLabelSets(recipe.task),
   isPair: hasPair(recipe.task),
   describedLabels: recipe.describedLabels,
+  start: descriptionStartOf(recipe),
   form: recipe.form,
   isCompressed: recipe.isCompressed,
   headTensors,

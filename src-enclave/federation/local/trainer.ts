@@ -26,10 +26,11 @@ import { dpSgdOptions, type SiteNoise } from './site-noise.ts';
 import type { SumTerms } from '../../common/schemas/study/contributors.ts';
 import { rateDivisorFor } from '../../ml/training/linear/tuning-plan.ts';
 import { ownLabelOffsets } from '../../ml/training/linear/site-intercepts.ts';
+import type { Described } from '../../ml/training/head-first/description-start.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
 export type Site = SumTerms & {
-  readonly recipe: Pick<StudyRecipe, 'federation'>;
+  readonly recipe: Pick<StudyRecipe, 'federation'> & Described;
   /** The hospital's name. Its position in `hospitals` selects its stream of random numbers. */
   readonly name: string;
   readonly texts: readonly EncodedText[];

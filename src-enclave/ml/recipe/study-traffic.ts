@@ -13,6 +13,7 @@ import { sparseStageBytes } from '../training/linear/many-labels/sizes.ts';
 import { maxTerms } from '../training/linear/fit-vocabulary.ts';
 import { binCount, bucketCount, folds, termsInBucket } from '../training/linear/sums.ts';
 import { maxTermsOfLabel } from '../training/linear/fit-ratios.ts';
+import { keywordWidth } from '../model/heads/keyword-head.ts';
 
 export type Traffic = { readonly up: number; readonly down: number; readonly roundTrips: number };
 
@@ -55,7 +56,7 @@ function linearTraffic(
     hasWords ? Math.min(termsIn[kind](tokens), maxTerms(kind, outputs)) : 0,
   );
   const head = Math.min(width, adapterBytes / valueBytes / classes);
-  const described = recipe.describedLabels ? head : 0;
+  const described = recipe.describedLabels ? head + keywordWidth(recipe.keywords ?? []) : 0;
   // A bound must also hold for more rows than were stated, so it does not count on packed counts.
   const countShare = recipe.isCompressed && !isBound ? Math.log2(termsInBucket * (rows + 1)) / 32 : 1;
   const weighted = (count: number): number => (recipe.isCompressed ? Math.min(count, maxTermsOfLabel) : count);

@@ -125,7 +125,7 @@ async function openEnclave(
     tryTraining: trainingProbe({ cores: surroundings.cores, storeRoot: folders.models }),
     measureLengths,
     detectors: wordDetectors({ dataRoot, cores: surroundings.cores, storeRoot: folders.models }),
-    openReader: async () => await openTextReader({ cores: surroundings.cores, storeRoot: folders.models }),
+    openReader: async (model) => await openTextReader({ cores: surroundings.cores, storeRoot: folders.models }, model),
     // The test run is no longer needed once its file is imported. If it is active and cannot be deleted, it expires later.
     onTestRunImported: (run) => void runs.remove(run).catch(() => undefined),
   });

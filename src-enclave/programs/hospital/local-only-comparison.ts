@@ -62,7 +62,8 @@ async function* trainAndEvaluateLocalOnly(
   };
   const initial = await model.initial();
   // The local-only model starts from the same descriptions as the study's, or the study's gain would be overstated.
-  const start = { checkpoint: model.checkpoint, definition, recipe: invitation.terms.recipe, initial };
+  const { recipe: agreed } = invitation.terms;
+  const start = { checkpoint: model.checkpoint, definition, recipe: agreed, earlier: agreed, initial };
   const described =
     terms.recipe.describedLabels && !terms.privacy
       ? await startFromDescriptions(invitation.terms.meanings ?? {}, start)
@@ -83,7 +84,7 @@ async function* trainAndEvaluateLocalOnly(
     tune,
     settings,
     countsWords: true,
-    describedLabels: described?.labels,
+    described: described?.recipe,
     signal,
   });
   return model.evaluator.judge(await learned.logits(test), test, learned.decision);

@@ -57,7 +57,7 @@ export async function askServer(
         takePart: async function* (transport, ended) {
           yield* [];
           const ask = asking(transport, tell);
-          const front = frontModel(model.session(), model.executor(), split.cut, initial, ask, linear?.words);
+          const front = frontModel(model.session(), model.executor(), split.cut, initial, ask, linear);
           let written = 0;
           for await (const answer of answersOf(model, front, recipe, job, ended)) {
             const from = Math.max(0, told - written);

@@ -150,7 +150,7 @@ export async function* trainCentralised(
     frozen: expectDefined(frozen ?? undefined, 'frozen model'),
     evaluator,
     countsWords: plan.recipe.headFirst?.words === true,
-    describedLabels: plan.recipe.describedLabels,
+    described: plan.recipe,
     tune: isHeadAll && !settings.isTuningAsked ? null : tune,
     onLinear,
     signal,

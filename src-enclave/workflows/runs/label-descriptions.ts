@@ -1,4 +1,4 @@
-// Reads `--meanings` and decides which descriptions a head starts from (training/head-first/described-head.ts).
+// Reads `--meanings` and decides which descriptions a model starts from (training/head-first/description-start.ts).
 // `train`, `simulate` and `study` all set the initial adapter here, so a server needs to know only which labels are described.
 
 import { failureFor } from '../../common/i18n/failure-messages.ts';
@@ -13,12 +13,14 @@ import { describableLabels, descriptionsOf, type Descriptions } from '../../comm
 import { clearLabel } from '../../common/schemas/dp/fixed-label.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import type { RunPlan } from '../../common/schemas/results/run-plan.ts';
-import type { Recipe } from '../../common/schemas/recipe.ts';
+import { linearStageOf, type Recipe } from '../../common/schemas/recipe.ts';
 import { maxDenseLabels } from '../../common/wire/linear-sums.ts';
 import { hasTwoClasses } from '../../common/schemas/tasks/index.ts';
 import { describeHead } from '../../ml/training/head-first/described-head.ts';
 import { hasLinearHead, isLinearProbe } from '../../ml/training/head-first/frozen-model.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
+import { headScaleOf, logitsPerSpread } from '../../ml/training/head-first/description-start.ts';
+import { keywordSumBytes } from '../../ml/recipe/linear-size.ts';
 
 /** Parses `--meanings "yes=has it; no=has not"`. @throws Failure option-invalid. */
 export function meaningsOf(text: string, labels: readonly string[]): Record<string, string> {
@@ -42,6 +44,8 @@ type Start = {
   readonly recipe: Recipe;
   /** The parameters that training starts from. They are changed in place. */
   readonly initial: Float32Array;
+  /** The recipe of the run or study that is resumed or repeated, which keeps the start that it had. */
+  readonly earlier?: Recipe | undefined;
 };
 
 type Described = {
@@ -53,10 +57,29 @@ type Described = {
   readonly recipe: Recipe;
 };
 
+/**
+ * Keywords need a linear stage to correct them, or DP-SGD, whose head learns beside them. The server of a split model never sees a text, so
+ * it has them only if the hospitals send words.
+ */
+const canReadKeywords = (recipe: Recipe): boolean =>
+  recipe.split ? recipe.split.linear?.words === true : (recipe.privacy ?? linearStageOf(recipe)) !== undefined;
+
+function withKeywords(recipe: Recipe, keywords: string[]): Recipe {
+  const { split, federation, labels } = recipe;
+  const linear = federation?.linear;
+  const maxBytes = (linear?.maxBytes ?? 0) + keywordSumBytes(keywords, labels.length);
+  return {
+    ...recipe,
+    keywords,
+    ...(split?.linear && { split: { ...split, linear: { ...split.linear, keywords } } }),
+    ...(linear && { federation: { ...federation, linear: { ...linear, maxBytes } } }),
+  };
+}
+
 /** Sets the initial head. Returns null if this model and task can use none of the descriptions. */
 export async function startFromDescriptions(
   meanings: Descriptions,
-  { checkpoint, definition, recipe, initial }: Start,
+  { checkpoint, definition, recipe, initial, earlier }: Start,
 ): Promise<Described | null> {
   const { task, labels, dpSgd, privacy } = recipe;
   const fitsModel = isEncoder(definition.config) && (privacy ? isLinearProbe(definition) : hasLinearHead(definition));
@@ -68,16 +91,20 @@ export async function startFromDescriptions(
   const byIndex = new Map(used.map(([label, description]) => [labels.indexOf(label), description]));
   const isOneOfTwo = hasTwoClasses({ task, labels }) && used.length === 1;
   const schedule = dpSgd && isOneOfTwo ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
-  const kind = !privacy ? 'unprotected' : schedule ? 'oneLabel' : 'allLabels';
+  const describedLabels = labels.filter((_, index) => byIndex.has(index));
+  const described = { ...recipe, describedLabels, ...(schedule && { dpSgd: schedule }) };
+  const hasKeywords = earlier ? earlier.keywords !== undefined : canReadKeywords(recipe);
+  const favoursLists = recipe.statements !== undefined && (hasKeywords || privacy !== undefined);
+  const scale = logitsPerSpread[headScaleOf(described)];
   await withPlainSession(checkpoint, definition, (session) =>
-    describeHead(session, checkpoint.tokenizer(), byIndex, initial, kind, recipe.statements !== undefined),
+    describeHead(session, checkpoint.tokenizer(), byIndex, initial, scale, favoursLists),
   );
   clearLabel(initial, schedule?.fixedLabel);
-  const describedLabels = labels.filter((_, index) => byIndex.has(index));
+  const keywords = describedLabels.map((label) => meanings[label] ?? '');
   return {
     labels: describedLabels,
     planned: { descriptions: Object.fromEntries(used) },
-    recipe: { ...recipe, describedLabels, ...(schedule && { dpSgd: schedule }) },
+    recipe: hasKeywords && recipe.keywords === undefined ? withKeywords(described, keywords) : described,
   };
 }
 
@@ -97,8 +124,9 @@ function sampleDescriptions({ data, dataset, task, epsilon, from, model }: Chose
 export async function startRunFromDescriptions(
   options: Chosen,
   saved: RunPlan | null,
-  start: Start,
+  given: Start,
 ): Promise<Described | null> {
+  const start = { ...given, earlier: saved?.recipe };
   if (options.meanings === null)
     return await startFromDescriptions(saved ? (descriptionsOf(saved) ?? {}) : sampleDescriptions(options), start);
   const described = await startFromDescriptions(meaningsOf(options.meanings, start.recipe.labels), start);

@@ -194,6 +194,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     readsMean: _readsMean,
     epochs: _epochs,
     describedLabels: _described,
+    keywords: _keywords,
     warmupFraction: _warmup,
     rateFactor: _rateFactor,
     keepsBestRound: _keepsBest,

@@ -6,20 +6,24 @@ import { Button } from '../../components/button.tsx';
 import { Form } from '../../components/form.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { MatchList, RankedList } from './ranked-list.tsx';
+import { SearchResult } from './search-result.tsx';
 import './labelling.css';
 
 type DescriptionSearchProps = {
+  readonly dataset: string;
   readonly view: LabellingView;
   /** Resolves when the rows are ranked by the new description, or when that has failed. */
   readonly describe: (description: string) => Promise<void>;
   readonly choose: (row: number) => void;
 };
 
-export function DescriptionSearch({ view, describe, choose }: DescriptionSearchProps): ReactElement {
+export function DescriptionSearch({ dataset, view, describe, choose }: DescriptionSearchProps): ReactElement {
   const { t, format } = useTexts();
-  const { description, matches, toLabel, progress } = view;
+  const { description, matches, search, toLabel, progress } = view;
   const [typed, setTyped] = useState(description ?? '');
   const [isPending, setPending] = useState(false);
+  const [isListOpen, setListOpen] = useState(false);
   if (!toLabel.proposes) return <p className="t2 sm">{t('labelling.search.off')}</p>;
   const submit = (): void => {
     setPending(true);
@@ -39,21 +43,16 @@ export function DescriptionSearch({ view, describe, choose }: DescriptionSearchP
           {t('labelling.search.submit')}
         </Button>
       </Form>
-      <p className="t2 sm">{t(description === null ? 'labelling.search.example' : 'labelling.search.mentions')}</p>
+      {search === null ? <p className="t2 sm">{t('labelling.search.example')}</p> : <SearchResult summary={search} isDone={isDone} />}
       {description === null || progress.hasModelFailed ? null : (
         <>
-          {matches.length === 0 ? null : (
-            <ol className="matches" aria-label={t('labelling.search.matches')}>
-              {matches.map(({ row, passage }) => (
-                <li key={row}>
-                  {/* The second click of a double click is ignored, because the list has moved up by then. */}
-                  <button type="button" onClick={({ detail }) => (detail < 2 ? choose(row) : undefined)}>
-                    {passage}
-                  </button>
-                </li>
-              ))}
-            </ol>
+          {matches.length === 0 ? null : <MatchList rows={matches} label={t('labelling.search.matches')} choose={choose} />}
+          {candidates === 0 ? null : (
+            <Button size="sm" onPress={() => setListOpen(true)}>
+              {t('labelling.search.all')}
+            </Button>
           )}
+          {isListOpen && <RankedList dataset={dataset} progress={progress.ranking} choose={choose} onClose={() => setListOpen(false)} />}
           {isDone && matches.length > 0 ? null : (
             <p className="t2 sm num">
               {isDone

@@ -90,6 +90,7 @@ export function LabellingQueue({ card }: { readonly card: DatasetCard }): ReactE
         <>
           <ReviewerField usual={view.by} />
           <DescriptionSearch
+            dataset={dataset}
             view={view}
             describe={describe}
             choose={(row) => inTurn(async () => await api.labelling.choose({ dataset, row }))}

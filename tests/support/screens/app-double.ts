@@ -23,6 +23,7 @@ import {
   type RunRecord,
   type Settings,
   type StudyAnswer,
+  type StudyDraft,
   type StudyView,
   type PredictionState,
   type TryItResult,
@@ -54,6 +55,7 @@ export type AppState = {
   damagedStudies: string[];
   consortia: Consortia;
   offices: OfficeRecord[];
+  studyDraft?: StudyDraft;
   activity: ActivityEntry[];
   egress: Egress;
   isolation: Isolation;
@@ -344,7 +346,7 @@ export function appDouble(state: AppState): AppDouble & {
       list: () => state.offices,
       choose: () => ({ ticket: 'ticket', fileName: 'pilot', kind: 'folder', sizeBytes: null }),
       open: () => officeOf(state.offices[0]?.id ?? ''),
-      draft: () => ({ problem: { field: 'server', code: 'portTaken', what: '' } }),
+      draft: () => state.studyDraft ?? { problem: { field: 'server', code: 'portTaken', what: '' } },
       make: () => officeOf(state.offices[0]?.id ?? ''),
       offer: ({ id }) => officeOf(id),
       continue: ({ id }) => officeOf(id),

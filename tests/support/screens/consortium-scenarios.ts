@@ -106,6 +106,13 @@ function afterDeparture(): AppState {
   return { ...emptyState(), offices: [{ ...record, view: ended }] };
 }
 
+/** The office has drafted a further study that lacks a hospital of the earlier one. */
+function drafted(): AppState {
+  const terms = { ...inConsortium(studyView(), true).terms, hospitals: ['ash', 'birch'], minimumHospitals: 2 };
+  const parts = [sentence('continuation.linearStage'), sentence('continuation.results')];
+  return { ...asOffice(), studyDraft: { terms, notes: [sentence('continuation.omitted', { parts })] } };
+}
+
 const continued = [
   sentence('continuation.made', { names: ['Lakeside Clinic'], count: 4 }),
   sentence('continuation.noExactSums'),
@@ -140,6 +147,7 @@ export const consortiumScenarios: readonly Scenario[] = [
     changes: { added: [names.birch], changed: [names.cedar], missing: [] },
   }),
   { name: 'further-study', place: `#/new-study/after/${id}`, state: asOffice },
+  { name: 'further-study-review', place: `#/new-study/study/${id}`, state: drafted, press: 'Review terms' },
   { name: 'office-offered', place: `#/studies/${id}`, state: () => asOffice({ files: ['cedar.cloister-study'] }) },
   { name: 'office-departure', place: `#/studies/${id}`, state: afterDeparture },
   { name: 'office-continued', place: `#/studies/${id}`, state: () => asOffice({ notes: continued }) },

@@ -161,6 +161,7 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
       undo: () => data.labelling,
       describe: () => data.labelling,
       choose: () => data.labelling,
+      ranked: () => ({ rows: data.labelling.matches, total: data.labelling.matches.length }),
       keep: () => ({ version: 2 }),
       close: () => {},
     },

@@ -38,13 +38,23 @@ export const labellingView: LabellingView = {
   },
   by: 'M. Okafor',
   canUndo: true,
-  description: 'acute confusion',
+  description: 'confusion, delirium, sundowning',
   matches: [
-    { row: 203, passage: 'He became acutely confused after the operation and needed a sitter for two nights.' },
-    { row: 88, passage: 'There was no confusion at any time.' },
-    { row: 141, passage: 'Her son found her disoriented in time and place, which was new.' },
-    { row: 9, passage: 'A short episode of agitation settled without medication.' },
+    { row: 203, passage: 'He became acutely confused after the operation and needed a sitter.', status: 'affirmed' },
+    { row: 141, passage: 'Her son found her disoriented, and we suspected a delirium.', status: 'uncertain' },
+    { row: 9, passage: 'A short episode of agitation settled without medication.', status: 'similar' },
+    { row: 88, passage: 'There was no confusion at any time.', status: 'denied' },
   ],
+  search: {
+    searched: 225,
+    found: 41,
+    denied: 23,
+    phrases: [
+      { phrase: 'confusion', found: 30, denied: 22 },
+      { phrase: 'delirium', found: 19, denied: 4 },
+      { phrase: 'sundowning', found: 0, denied: 0 },
+    ],
+  },
   shown: {
     row: 17,
     first: letter,

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { hasTarget, supports, type Task, specOf } from '../tasks/index.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
+import { mentionStatuses } from '../../notes/mention-status.ts';
 
 const count = z.int().nonnegative();
 
@@ -126,6 +127,29 @@ export type LabellingProgress = z.infer<typeof labellingProgressSchema>;
 const highlightSchema = z.object({ text: z.enum(['first', 'second']), start: count, end: count });
 export type Highlight = z.infer<typeof highlightSchema>;
 
+/** How a text mentions a description. `similar` means that it has none of the keywords, but a statement that the encoder finds close. */
+const matchStatusSchema = z.enum([...mentionStatuses, 'similar']);
+export type MatchStatus = z.infer<typeof matchStatusSchema>;
+
+/** `found` counts the texts with a mention that is not denied, and `denied` those that have only denied ones. */
+const mentionCounts = { found: count, denied: count };
+const searchSummarySchema = z.object({
+  searched: count,
+  ...mentionCounts,
+  phrases: z.array(z.object({ phrase: z.string(), ...mentionCounts })),
+});
+export type SearchSummary = z.infer<typeof searchSummarySchema>;
+
+/** A description that finds fewer texts than this cannot start a model. */
+export const minFoundTexts = 5;
+
+/** A row in the ranking. `status` is null if nothing in it resembles the description, and `passage` is then its beginning. */
+const rankedRowSchema = z.object({ row: count, passage: z.string(), status: matchStatusSchema.nullable() });
+export type RankedRow = z.infer<typeof rankedRowSchema>;
+
+export const rankedPageSize = 50;
+export const rankedPageSchema = z.object({ rows: z.array(rankedRowSchema), total: count });
+
 /**
  * The state of the labelling screen, including one redacted text and a few redacted passages. It never holds the model's prediction, and
  * test rows have no highlight and are never among the matches.
@@ -139,7 +163,9 @@ export const labellingViewSchema = z.object({
   /** The description that the rows are ranked by. The user may have changed it since the import. */
   description: z.string().nullable(),
   /** The unlabelled rows that match the description best, each with its matching passage. */
-  matches: z.array(z.object({ row: count, passage: z.string() })),
+  matches: z.array(rankedRowSchema),
+  /** What the description's keywords find in the training rows that have been searched. */
+  search: searchSummarySchema.nullable(),
   /** The current row, or null when all rows are done. `labels` holds the indices of the labels ticked so far. */
   shown: z
     .object({

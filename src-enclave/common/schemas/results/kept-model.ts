@@ -7,11 +7,12 @@ import { z } from 'zod';
  * - `kept`: the model has a fine-tuned adapter.
  * - `discarded`: an adapter was fine-tuned, but the validation set favoured the linear stage.
  * - `not-needed`: the linear stage left nothing to gain on the validation set.
+ * - `few-labels`: the linear stage started from descriptions, and there were too few positives to show that an adapter is better.
  * - `not-reached`: the model is the linear stage, saved before fine-tuning had a result.
  * - `head-only`: the recipe trains only the head, and the model is the linear stage.
  * - `head-steps`: the recipe trains only the head, and the model comes from gradient steps.
  */
-export const fineTuningSchema = z.enum(['kept', 'discarded', 'not-needed', 'not-reached', 'head-only', 'head-steps']);
+export const fineTuningSchema = z.enum(['kept', 'discarded', 'not-needed', 'few-labels', 'not-reached', 'head-only', 'head-steps']);
 export type FineTuning = z.infer<typeof fineTuningSchema>;
 
 /** The round that a federation without a linear stage kept. It is absent if no validation set made that choice. */

@@ -21,6 +21,7 @@ const line = z.string().trim().min(1).max(400);
 export const studyRecipeSchema = recipeSchema.extend({
   labels: z.array(line).max(maxLabels),
   describedLabels: z.array(line).min(1).max(maxLabels).optional(),
+  keywords: z.array(line).min(1).max(maxLabels).optional(),
   maxTokens: readingFields.maxTokens.min(8),
   epochs: recipeSchema.shape.epochs.max(trainingOptions.epochs.max),
   batch: recipeFields.batch,

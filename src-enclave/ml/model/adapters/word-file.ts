@@ -4,6 +4,8 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { z } from 'zod';
+import { jsonOrNull } from '../../../common/base/json.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../common/base/sums.ts';
@@ -19,6 +21,7 @@ import {
 } from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 import { columnsOf, type Form } from '../../../common/schemas/tasks/fields/form.ts';
+import { keywordWidth, type KeywordHead } from '../heads/keyword-head.ts';
 
 export const wordFileName = 'word_head.safetensors';
 
@@ -30,6 +33,14 @@ const biasName = (counting: Counting | undefined, isSalted: boolean | undefined)
 /** A word head without character n-grams counts pairs of words instead. */
 export const hasWordPairs = (folder: string): boolean =>
   !readSafetensorsFile(join(folder, wordFileName)).tensors.has(`${charPrefix}terms`);
+
+/** Returns true if a folder has a word head with terms of patients' texts, and not only with keywords. */
+export function hasTermsFile(folder: string): boolean {
+  const path = join(folder, wordFileName);
+  if (!existsSync(path)) return false;
+  const tensors = floatTensors(readSafetensorsFile(path));
+  return !tensors.has('keyword_text') || ['terms', 'char_terms'].some((name) => tensors.get(name)?.values.length !== 0);
+}
 
 /** A Markdown warning about what a word head with word pairs can reveal. */
 export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they are associated with. Train the model again before you share it.`;
@@ -46,8 +57,22 @@ export const wordColumns = ({
   readonly form?: Form | undefined;
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
+/** Each value of `keyword_text` is one byte of a JSON list of the descriptions. */
+const keywordTensors = ({ descriptions, weight }: KeywordHead, classes: number): [string, NamedTensor][] => [
+  ['keyword_text', vectorOf(Float32Array.from(Buffer.from(JSON.stringify(descriptions))))],
+  ['keyword_weight', { shape: [weight.length / classes, classes], values: weight }],
+];
+
+/** Returns undefined if there are no keywords, and null if they are damaged. */
+function keywordHeadOf(tensors: NamedTensors, classes: number): KeywordHead | null | undefined {
+  const [text, weight] = ['keyword_text', 'keyword_weight'].map((name) => tensors.get(name)?.values);
+  if (text === undefined) return weight && null;
+  const descriptions = z.array(z.string()).safeParse(jsonOrNull(Buffer.from(Uint8Array.from(text)).toString())).data;
+  return descriptions && weight?.length === keywordWidth(descriptions) * classes ? { descriptions, weight } : null;
+}
+
 export function wordTensors(head: WordHead): NamedTensors {
-  const { bias, chars, counting, isSalted, overlap, profile, usualAssertions, readsStatements, ...words } = head;
+  const { bias, chars, counting, isSalted, overlap, keywords, profile, usualAssertions, readsStatements, ...words } = head;
   const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
@@ -58,6 +83,7 @@ export function wordTensors(head: WordHead): NamedTensors {
     ...entries('', words),
     [biasName(counting, isSalted), vectorOf(bias)],
     ...(overlap ? [['overlap', { shape: [overlapWidth, bias.length], values: overlap }] as const] : []),
+    ...(keywords ? keywordTensors(keywords, bias.length) : []),
     ...(chars ? entries(charPrefix, chars) : []),
     ...(usualAssertions ? [['usual_assertions', vectorOf(usualAssertions)] as const] : []),
     ...(readsStatements ? [['reads_statements', vectorOf(Float32Array.of(1))] as const] : []),
@@ -66,8 +92,10 @@ export function wordTensors(head: WordHead): NamedTensors {
 }
 
 /** Returns the lowest schema of cloister.json that is refused by the readers which would apply this word head differently. */
-export function schemaFor({ counting, isSalted, profile, usualAssertions, readsStatements }: WordHead): 1 | 2 | 3 {
-  if (isSalted ?? readsStatements) return 3;
+export function schemaFor(head: WordHead): 1 | 2 | 3 {
+  // The readers of schema 3 refuse a tensor that they do not know.
+  const { counting, isSalted, keywords, profile, usualAssertions, readsStatements } = head;
+  if (isSalted ?? readsStatements ?? keywords) return 3;
   return (counting ?? profile ?? usualAssertions) === undefined ? 1 : 2;
 }
 
@@ -98,7 +126,8 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
   const [words, chars] = [termWeights(''), termWeights(charPrefix)];
   const bias = tensors.get(biasName(counting, isSalted))?.values;
   const overlap = tensors.get('overlap')?.values;
-  if (overlap && overlap.length !== overlapWidth * classes) return null;
+  const keywords = keywordHeadOf(tensors, classes);
+  if (keywords === null || (overlap && overlap.length !== overlapWidth * classes)) return null;
   const hasChars = [...tensors.keys()].some((name) => name.startsWith(charPrefix));
   const [traits, fields] = ['traits', 'fields'].map((name) => tensors.get(`profile_${name}`)?.values);
   const fits = words && traits && fields && traits.length * profileWidth === words.terms.length * fields.length;
@@ -112,6 +141,7 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
         ...(counting && { counting }),
         ...(isSalted && { isSalted }),
         ...(overlap && { overlap }),
+        ...(keywords && { keywords }),
         ...(usualAssertions && { usualAssertions }),
         ...(tensors.has('reads_statements') && { readsStatements: true }),
         ...(fits && { profile: { traits, fields } }),

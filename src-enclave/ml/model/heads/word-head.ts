@@ -4,6 +4,7 @@
 
 import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../../common/base/expect.ts';
+import { addKeywordLogits, type KeywordHead } from './keyword-head.ts';
 import { wordLists, type WordSource } from './word-scopes.ts';
 
 /** Terms are whole numbers that float32 holds exactly, because all tensors of an adapter are float32. */
@@ -23,6 +24,8 @@ export type TermWeights = Vocabulary & {
   /** Compressed sparse rows: term t has the weights from `starts[t]` up to `starts[t + 1]`, and `labels` has the label of each. */
   readonly sparse?: { readonly starts: Float32Array; readonly labels: Float32Array } | undefined;
 };
+
+export const noTerms = { terms: new Float32Array(0), idf: new Float32Array(0), weight: new Float32Array(0) };
 
 /** Returns true if all values are indices into a list of this length. */
 export const arePlaces = (values: Float32Array, length: number): boolean =>
@@ -64,6 +67,8 @@ export type WordHead = TermWeights & {
   readonly isSalted?: true;
   /** For a pair, the weights of `overlapOf`, with the shape [overlapWidth, classes]. */
   readonly overlap?: Float32Array;
+  /** Present if labels have descriptions whose keywords the model reads. */
+  readonly keywords?: KeywordHead;
   /** Only a linear extractor can have it. Without it, no value is marked as unfamiliar. */
   readonly profile?: ReviewProfile;
   /** Present with `profile`. It has the bits of the usual assertions of each value (training/fields/usual-assertions.ts). */
@@ -71,6 +76,10 @@ export type WordHead = TermWeights & {
   /** True for a linear extractor that uses the reader of notes (training/fields/layout.ts). */
   readonly readsStatements?: true;
 };
+
+/** Returns false for a head that has only keywords, which come from no patient's text. */
+export const listsTerms = (head: WordHead | null): boolean =>
+  head !== null && (head.keywords === undefined || head.terms.length + (head.chars?.terms.length ?? 0) > 0);
 
 /** The positions of a text's terms in a vocabulary, and their TF-IDF. */
 export type SparseRow = { readonly places: Uint16Array | Int32Array; readonly values: Float32Array };
@@ -216,11 +225,12 @@ function addTerms(model: TermWeights, counts: ReadonlyMap<number, number>, logit
 }
 
 export function wordLogits(head: WordHead, texts: readonly WordSource[]): Float64Array {
-  const { chars, overlap, counting, isSalted } = head;
+  const { chars, overlap, keywords, counting, isSalted } = head;
   const rules = { isScoped: counting === 'scoped', isSalted };
   const logits = Float64Array.from(head.bias);
-  const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, rules);
-  addTerms(head, words, logits);
+  if (keywords) addKeywordLogits(keywords, expectDefined(texts[0], 'text'), logits);
+  if (head.terms.length > 0)
+    addTerms(head, chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, rules), logits);
   if (chars !== null && chars.terms.length > 0) addTerms(chars, countTerms('chars', texts, rules), logits);
   if (overlap) addProduct(overlapOf(texts), overlap, logits);
   return logits;

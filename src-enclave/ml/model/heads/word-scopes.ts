@@ -39,7 +39,10 @@ export function wordsByScope(text: string): readonly (readonly string[])[] {
   return found;
 }
 
-/** The words of a text without their order: for each list of `wordsByScope`, its words sorted and joined by spaces. */
+/**
+ * The words of a text without their order: for each list of `wordsByScope`, its words sorted and joined by spaces. If labels
+ * have keywords, a fourth entry lists the features of ./keyword-head.ts that the text has.
+ */
 export type WordBag = readonly string[];
 
 /** What the word models read: a text, a note that is read as statements, or a bag. A text and its bag of words have the same terms. */
@@ -57,6 +60,15 @@ export const wordSourcesOf = ({ source, hasStatements, bags }: Row): readonly Wo
 
 const isWordBag = (source: WordSource): source is WordBag => Array.isArray(source);
 
+export const scopeCount = 3;
+
+/** Returns null for a bag. */
+export const textOfSource = (source: WordSource): string | null =>
+  isWordBag(source) ? null : typeof source === 'string' ? source : source.note;
+
+export const keywordsOfBag = (source: WordSource): readonly number[] =>
+  (isWordBag(source) ? (source[scopeCount]?.match(/[0-9]+/g) ?? []) : []).map(Number);
+
 /** Writes each statement as one sentence after its heading. The answer "no" moves to the front, where it governs the words of its item. */
 function asSentences(note: string): string {
   return statementsOf(note)
@@ -69,7 +81,10 @@ function asSentences(note: string): string {
 
 /** Returns the words of a source: one list for each scope, or a single list. */
 export function wordLists(source: WordSource, isScoped: boolean): readonly (readonly string[])[] {
-  if (isWordBag(source)) return isScoped ? source.map(splitWords) : [source.flatMap(splitWords)];
+  if (isWordBag(source)) {
+    const lists = source.slice(0, scopeCount).map(splitWords);
+    return isScoped ? lists : [lists.flat()];
+  }
   const text = typeof source === 'string' ? source : asSentences(source.note);
   return isScoped ? wordsByScope(text) : [splitWords(text)];
 }

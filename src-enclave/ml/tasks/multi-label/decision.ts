@@ -116,8 +116,12 @@ function thresholdsOf(probabilities: readonly Histogram[], add: Add): readonly n
 }
 
 /** Fits the calibration and the thresholds on a histogram of each label's logits. Returns null if there are too few rows. */
-export function fitHistograms(histograms: readonly Histogram[]): Decision | null {
+export function fitHistograms(histograms: readonly Histogram[], _?: number | null, threshold?: number): Decision | null {
   const heldOut = rowsIn(histograms[0] ?? []);
+  if (threshold !== undefined) {
+    const labels = histograms.map(() => ({ scale: 1, shift: 0, threshold }));
+    return { schema: 1, rows: heldOut, scale: 1, finding: null, labels };
+  }
   if (heldOut < minRows) return null;
   const add = sumBy(histograms, rowsIn) > maxSingleScores ? addAtOnce : addSingly;
   const cases = histograms.map((own) => rowsIn(own.filter(({ isCase }) => isCase)));

@@ -221,6 +221,15 @@ export function fitHistogram(
   return { schema: 1, rows: heldOut, scale, finding };
 }
 
+/** Returns the rule of a binary task whose logits are taken as calibrated. The parameters are those of `fitHistogram`. */
+export function fixedDecision(histogram: Histogram, scored: number, threshold: number, positive = scored): Decision {
+  const finding =
+    positive === scored
+      ? decisionRule(scored, 0, threshold, histogram)
+      : decisionRule(positive, 0, 1 - threshold, mirrored(histogram));
+  return { schema: 1, rows: sumOver(histogram), scale: 1, finding };
+}
+
 /**
  * Fits the calibration and, for two classes, the threshold.
  * @param logits The logits of rows that the model was not trained on: validation rows, or out-of-fold logits.

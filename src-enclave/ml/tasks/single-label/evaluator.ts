@@ -5,7 +5,7 @@ import { withConfusion } from '../../../common/schemas/results/case-figures.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import { macroF1OfOccurring } from '../../training/evaluation/confusion.ts';
 import { softmax } from '../../../common/base/softmax.ts';
-import { decide, fitDecision, fitHistogram } from './decision.ts';
+import { decide, fitDecision, fitHistogram, fixedDecision } from './decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { findingCurves } from './finding-curves.ts';
 import { classificationMetrics } from '../../training/evaluation/metrics.ts';
@@ -118,5 +118,6 @@ export const singleLabelEvaluator = (labels: readonly string[], positive?: numbe
   labels,
   judge: (logits, texts, decision, loss) => judgeLogits(logits, texts, labels, decision, loss, positive),
   fitDecision: (logits, texts) => fitDecision(logits, texts.map(classOf), labels, positive),
-  fitHistograms: ([histogram = []], scored) => fitHistogram(histogram, scored ?? 1, labels),
+  fitHistograms: ([histogram = []], scored, fixed) =>
+    fixed === undefined ? fitHistogram(histogram, scored ?? 1, labels) : fixedDecision(histogram, scored ?? 1, fixed),
 });

@@ -3,7 +3,7 @@
 import { pointAtSensitivity, type Decision } from '../../../common/schemas/results/decision.ts';
 import { positiveByName } from '../../../common/schemas/study/positive-label.ts';
 import type { Evaluator } from '../../training/evaluation/evaluation.ts';
-import { fitHistogram } from './decision.ts';
+import { fitHistogram, fixedDecision } from './decision.ts';
 import { singleLabelEvaluator } from './evaluator.ts';
 
 function atTarget(decision: Decision | null, target: number): Decision | null {
@@ -20,7 +20,12 @@ export function targetedEvaluator(labels: readonly string[], target: number): Ev
   return {
     ...evaluator,
     fitDecision: (logits, texts) => atTarget(evaluator.fitDecision(logits, texts), target),
-    fitHistograms: ([histogram = []], scored) =>
-      atTarget(fitHistogram(histogram, scored ?? 1, labels, positive), target),
+    fitHistograms: ([histogram = []], scored, fixed) => {
+      const decision =
+        fixed === undefined
+          ? fitHistogram(histogram, scored ?? 1, labels, positive)
+          : fixedDecision(histogram, scored ?? 1, fixed, positive);
+      return atTarget(decision, target);
+    },
   };
 }

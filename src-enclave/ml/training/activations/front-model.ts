@@ -16,19 +16,22 @@ import { redactedSource, wordBagOf, wordSourcesOf } from '../../model/heads/word
 import { foldOf } from '../linear/site.ts';
 import { named, type SplitAnswer } from './split-answers.ts';
 import { addNoise, encodeStates } from './state-bytes.ts';
+import { keywordPlaces } from '../../model/heads/keyword-head.ts';
 
 export type Ask = (question: SplitQuestion, tensors: NamedTensors, signal?: AbortSignal) => Promise<SplitAnswer>;
 
-/** Returns the function that describes a text to the server. With `sendsWords`, it adds the words outside the detected identifiers. */
-async function textDescriber(sendsWords: boolean): Promise<(text: EncodedText) => CutText> {
-  if (!sendsWords) return withoutWords;
+/** Returns the function that describes a text to the server. With word features, it adds the words outside the detected identifiers. */
+async function textDescriber(linear: CutOptions['linear']): Promise<(text: EncodedText) => CutText> {
+  if (!linear?.words) return withoutWords;
+  const { keywords } = linear;
   // The redaction module is slow to load, so it is imported only when it is needed.
   const { withoutIdentifiers } = await import('../../../data/identifiers/default-redaction.ts');
   return (text) => ({
     ...withoutWords(text),
-    words: expectDefined(wordSourcesOf(text), 'source text').map((one) =>
-      wordBagOf(redactedSource(one, withoutIdentifiers)),
-    ),
+    words: expectDefined(wordSourcesOf(text), 'source text').map((one) => [
+      ...wordBagOf(redactedSource(one, withoutIdentifiers)),
+      ...(keywords ? [keywordPlaces(keywords, one).join(' ')] : []),
+    ]),
   });
 }
 
@@ -54,7 +57,7 @@ export async function computePart(
       records.set(text, encodeStates(own, width, format));
     }
   }
-  const describe = await textDescriber(linear?.words === true);
+  const describe = await textDescriber(linear);
   const told = texts.map((text) => {
     if (isHeldOut) return describe(text);
     const person = people?.get(text.person);
@@ -71,7 +74,7 @@ function asHidden(values: Float32Array, width: number): NamedTensors {
 /**
  * Returns the hospital's side of a split model.
  * @param parameters The values that the front layers had during training, which are the study's initial values.
- * @param sendsWords True if the study's terms have word features.
+ * @param linear The linear stage in the study's terms.
  */
 export function frontModel(
   session: ModelSession,
@@ -79,7 +82,7 @@ export function frontModel(
   cut: number,
   parameters: Float32Array,
   ask: Ask,
-  sendsWords = false,
+  linear?: CutOptions['linear'],
 ): AnsweringModel {
   const { definition } = session;
   const { hiddenSize } = definition.config;
@@ -89,7 +92,7 @@ export function frontModel(
     isCut: true,
     predictor: (_, signal) => async (texts, batchSize) => {
       const states = await session.hiddenStates(texts, batchSize, cut, parameters, signal);
-      const question = { kind: 'predict', texts: texts.map(await textDescriber(sendsWords)) } as const;
+      const question = { kind: 'predict', texts: texts.map(await textDescriber(linear)) } as const;
       const { tensors } = await ask(question, asHidden(joined(states), hiddenSize), signal);
       return {
         logits: tensors?.get('logits')?.values ?? new Float32Array(),

@@ -72,8 +72,9 @@ export type Evaluator = {
   /**
    * Fits the same on a histogram for each label. Present for tasks that have a linear stage.
    * @param positive For a binary task, the class that its only histogram scores.
+   * @param fixedThreshold If given, the logits are taken as calibrated, and every label gets this threshold.
    */
-  readonly fitHistograms?: (histograms: readonly Histogram[], positive: number | null) => Decision | null;
+  readonly fitHistograms?: (histograms: readonly Histogram[], positive: number | null, fixedThreshold?: number) => Decision | null;
 };
 
 /** For each score of one label, the number of held-out rows that have it. Positives and negatives are listed separately. */

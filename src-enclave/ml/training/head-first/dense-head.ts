@@ -38,16 +38,16 @@ export function windowLogits({ width, classes }: HeadShape, vectors: Float32Arra
 /** Adds the gradient of these rows to `gradient`, and returns their summed loss. @param weights The weight of a row, by its class. */
 export function addLossGradient(
   shape: HeadShape,
-  rows: readonly (Targeted & { readonly row: Float32Array })[],
+  rows: readonly (Targeted & { readonly row: Float32Array; readonly offsets?: Float32Array | null })[],
   weights: readonly number[],
   head: Float64Array,
   gradient: Float64Array,
 ): number {
   const { width, classes } = shape;
   let sum = 0;
-  for (const { row, target } of rows) {
+  for (const { row, target, offsets } of rows) {
     const about = { classes, target, weight: weights[classOf({ target })] ?? 1 };
-    const { loss, slopes } = pooledCrossEntropy(windowLogits(shape, row, head), about);
+    const { loss, slopes } = pooledCrossEntropy(windowLogits(shape, row, head), about, offsets);
     for (let at = 0; at < slopes.length; at++) {
       const slope = slopes[at] ?? 0;
       const bias = width * classes + (at % classes);

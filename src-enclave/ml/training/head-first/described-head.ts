@@ -15,18 +15,8 @@ import {
   nonAffirmingSentences,
 } from './description-texts.ts';
 
-/**
- * The scales of a head. They are in "spreads", the root mean square distance of the background passages' vectors from their mean, a unit
- * that suits every encoder. A window's logit is zero at `thresholdInSpreads` from that mean in a label's direction. A larger
- * `logitsPerSpread` withstands more noise, but training then corrects a poor description more slowly.
- */
-const scales = {
-  /** Only one label's weights are trained, so they get the whole signal. */
-  oneLabel: { logitsPerSpread: 22, thresholdInSpreads: 0.22 },
-  allLabels: { logitsPerSpread: 44, thresholdInSpreads: 0.22 },
-  /** Without differential privacy, the head is as small as a random one. The linear stage uses only its directions. */
-  unprotected: { logitsPerSpread: 2, thresholdInSpreads: 0.22 },
-} as const;
+/** A window's logit is zero at this distance from the background passages' mean, in a label's direction. */
+const thresholdInSpreads = 0.22;
 /** The weight of what separates an affirmed finding from a mere mention, relative to what separates it from other findings. */
 const affirmationWeight = 0.5;
 /** The weight of what separates a list of conditions from other statements, on the same scale. */
@@ -51,16 +41,16 @@ function meanOf(vectors: readonly Float64Array[]): Float64Array {
  * @param session A session of an encoder with a linear head.
  * @param descriptions The description of each label, by the label's index.
  * @param parameters They end with the head: the weights [classes, width], followed by the biases.
- * @param readsStatements True if a whole list of past conditions is one window. Each is then faint in its vector, and DP-SGD cannot learn to
- * make up for that, so a private head starts with a higher score for such lists.
+ * @param logitsPerSpread The head's scale (./description-start.ts).
+ * @param favoursLists True to give a higher score to a list of past conditions. If it is one window, each is faint in its vector.
  */
 export async function describeHead(
   session: ModelSession,
   tokenizer: TextTokenizer,
   descriptions: ReadonlyMap<number, string>,
   parameters: Float32Array,
-  kind: keyof typeof scales,
-  readsStatements: boolean,
+  logitsPerSpread: number,
+  favoursLists: boolean,
 ): Promise<void> {
   const { hiddenSize: width, maxPositions } = session.definition.config;
   const limits = { maxTokens: Math.min(maxPassageTokens, maxPositions), cut: 'longest-first' } as const;
@@ -78,8 +68,7 @@ export async function describeHead(
   const spread = Math.sqrt(deviations.reduce((sum, deviation) => sum + dot(deviation, deviation), 0) / neutral.length);
   const { lists, singles } = listsAndSingleStatements();
   const listing =
-    readsStatements && kind !== 'unprotected'
-      ? unit(minus(meanOf(await read(lists)), meanOf(await read(singles))))
+    favoursLists ? unit(minus(meanOf(await read(lists)), meanOf(await read(singles))))
       : [];
   const directionOf = async (description: string): Promise<Float64Array> => {
     const affirmed = meanOf(await read(affirmingSentences(description)));
@@ -88,7 +77,6 @@ export async function describeHead(
       (value, at) => value + affirmationWeight * (affirmation[at] ?? 0) + listWeight * (listing[at] ?? 0),
     );
   };
-  const { logitsPerSpread, thresholdInSpreads } = scales[kind];
   const classes = classesOf(session.definition.head);
   const head = parameters.subarray(-classes * (width + 1));
   const firstBias = classes * width;

@@ -14,6 +14,8 @@ import type { LabelSpace } from '../linear/outputs.ts';
 import type { Encoder, ProgressOptions } from '../linear/site.ts';
 import type { ModelSession } from '../model-session.ts';
 import { addLossGradient, windowLogits, type HeadShape } from './dense-head.ts';
+import { wordLogits } from '../../model/heads/word-head.ts';
+import { wordSourcesOf } from '../../model/heads/word-scopes.ts';
 
 /** Returns true if the head is a new linear layer, applied to one vector per window. */
 export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean {
@@ -84,6 +86,7 @@ export class FrozenModel {
   readonly #vectors: Reading;
   /** The cached vectors of the most recently requested fine-tuned adapter. */
   #tuned: Reading | null = null;
+  readonly #keywordLogits = new WeakMap<EncodedText, Float32Array>();
 
   /**
    * Wraps a session.
@@ -191,6 +194,15 @@ export class FrozenModel {
     return { loss, gradients: this.withHead(mean, new Float32Array(parameters.length)) };
   }
 
+  /** Returns the logits of the model's fixed keywords, which the head must learn to correct. */
+  #keywordLogitsOf(text: EncodedText): Float32Array | null {
+    const { words } = this.session.definition;
+    if (words === null) return null;
+    const logits = this.#keywordLogits.get(text) ?? Float32Array.from(wordLogits(words, wordSourcesOf(text) ?? []));
+    this.#keywordLogits.set(text, logits);
+    return logits;
+  }
+
   /** For each group of cached texts, clips the head's mean gradient and adds it to `sum`. Returns the sum of the groups' mean losses. */
   addClippedGradients(
     groups: readonly (readonly EncodedText[])[],
@@ -203,7 +215,11 @@ export class FrozenModel {
     const [own, all] = [new Float64Array(head.length), new Float64Array(sum.length - this.#headStart)];
     let loss = 0;
     for (const texts of groups) {
-      const rows = texts.map((text) => ({ row: this.vectorsOf(text), target: text.target }));
+      const rows = texts.map((text) => ({
+        row: this.vectorsOf(text),
+        target: text.target,
+        offsets: this.#keywordLogitsOf(text),
+      }));
       loss += addLossGradient(this.features, rows, weights, head, own.fill(0)) / texts.length;
       clearLabel(own, fixedLabel);
       if (sharedDirection) removeDirection(own, this.features, sharedDirection);

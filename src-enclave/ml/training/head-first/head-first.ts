@@ -16,6 +16,7 @@ import type { FrozenModel } from './frozen-model.ts';
 import { asLearned, type Learned } from './learned.ts';
 import { planTuning, type TuningPlan, type TuningSettings } from '../linear/tuning-plan.ts';
 import { tuningConstants } from '../../../common/options/tuning-policy.ts';
+import { descriptionStartOf, type Described } from './description-start.ts';
 
 export type TuningInputs = Pick<TrainerOptions, 'passagesBy'> & {
   readonly plan: TuningPlan;
@@ -37,8 +38,8 @@ export type ClassifierInputs<Event> = ProgressOptions & {
   /** The validation set. If it is empty, an eighth of the training rows is used to evaluate the adapter. */
   readonly validation: readonly EncodedText[];
   readonly countsWords: boolean;
-  /** The labels whose weights in the initial head come from a description. */
-  readonly describedLabels?: readonly string[] | undefined;
+  /** The recipe, if the initial head may come from descriptions. */
+  readonly described?: Described | undefined;
   /** Fine-tunes the adapter. Null if only the head is trained. */
   readonly tune: Tune<Event> | null;
   /** Called with the linear model as soon as it exists. `isFinal` is true if no fine-tuning follows. */
@@ -51,13 +52,15 @@ async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Ev
   const { frozen, evaluator, train, validation, tune, onLinear, settings } = inputs;
   const { revision } = settings;
   const { layout, headParameterNames } = frozen.session.definition;
-  const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder, revision });
+  const start = inputs.described && descriptionStartOf(inputs.described);
+  const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder, revision, start });
   const isPair = train[0]?.source?.length === 2;
   const task = {
     ...evaluator,
     ...frozen.labelSpace,
     isPair,
-    describedLabels: inputs.describedLabels,
+    describedLabels: inputs.described?.describedLabels,
+    start,
     headTensors: [...headParameterNames],
     revision,
   };
@@ -68,9 +71,10 @@ async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Ev
     isTuned,
   });
   const plan = planTuning(settings, stage.facts);
-  const isTuned = tune !== null && (!plan.skipsIfSolved || (await site.run(canImprove(task, stage), inputs)));
+  const { hasFewLabels } = stage.facts;
+  const isTuned = tune !== null && !hasFewLabels && (!plan.skipsIfSolved || (await site.run(canImprove(task, stage), inputs)));
   if (onLinear) yield* onLinear(learnedOf(stage), !isTuned);
-  if (!isTuned) return { ...learnedOf(stage), fineTuning: tune === null ? 'head-only' : 'not-needed' };
+  if (!isTuned) return { ...learnedOf(stage), fineTuning: tune === null ? 'head-only' : hasFewLabels ? 'few-labels' : 'not-needed' };
   const tuned = yield* tune({
     plan,
     train,

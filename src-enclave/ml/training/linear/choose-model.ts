@@ -21,12 +21,14 @@ const isClearlyBelow = (loss: number, other: number): boolean => loss < other - 
 function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
   const chars = words.chars && { ...words.chars, weight: timesByLabel(words.chars, byClass) };
   const overlap = words.overlap && { overlap: timesByLabel({ weight: words.overlap }, byClass) };
+  const keywords = words.keywords && { keywords: { ...words.keywords, weight: timesByLabel(words.keywords, byClass) } };
   return {
     ...words,
     weight: timesByLabel(words, byClass),
     bias: timesByLabel({ weight: words.bias }, byClass),
     chars,
     ...overlap,
+    ...keywords,
   };
 }
 
@@ -110,6 +112,7 @@ type Candidate = FittedBlend & Pick<KeptModel['model'], 'adapter' | 'words'> & {
 function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<Candidate | null> {
   const [{ model, facts }, validation] = [kept, validationOf(task, kept)];
   const { words } = model;
+  if (facts.hasFewLabels) return null;
   const before =
     facts.counts.validationRows > 0 && facts.hasLearned ? yield* validationLoss(kept, validation) : Infinity;
   const whole = { adapter: tuned, heldOut: validation.scoredWith(tuned) };
@@ -177,7 +180,7 @@ export function* chooseOnCurrentRows(
 ): Fit<KeptModel> {
   const rows = stage.facts.counts.validationRows;
   const next = yield* chooseModel(task, stage, tuned);
-  if (rows === 0) return next;
+  if (rows === 0 || stage.facts.hasFewLabels) return next;
   const { adapter } = earlier;
   const words = earlier.words && stage.model.words;
   const validation = validationOf(task, stage);

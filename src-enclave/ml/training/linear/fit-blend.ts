@@ -27,9 +27,9 @@ export type Blend = Float64Array;
 
 /**
  * The mean and precision of the Gaussian prior on a blend's coefficients. A model whose weights are zero in `centre` stays out of the
- * blend.
+ * blend. If `precision` is null, the blend is the centre, and only its loss is computed.
  */
-export type BlendPrior = { readonly centre: Blend; readonly precision: number };
+export type BlendPrior = { readonly centre: Blend; readonly precision: number | null };
 
 export const maxBlendSums = 14;
 /**
@@ -70,10 +70,12 @@ function blendSearch({ outputs, prior }: HeldOut, { centre, precision }: BlendPr
   const departs = (at: number): boolean => outputs.isMultiLabel || (at >= offsets && !isSoftmax(outputs));
   const blendAt = (point: Float64Array): Blend =>
     centre.map((value, at) => {
+      if (precision === null) return value;
       const [common = 0, own = 0] = [point[Math.floor(at / count)], point[shared + at]];
       return at < offsets ? value * Math.exp(common + own) : value + common * (prior[at % count] ?? 0) + own;
     });
   const evaluationAt = (point: Float64Array, { value, gradient: byBlend }: Evaluation): Evaluation => {
+    if (precision === null) return { value, gradient: point.map(() => 0) };
     const gradient = point.map((number, at) => (at < shared ? precision : labelPrecision) * number);
     const penalty = point.reduce((total, number, at) => total + (number * (gradient[at] ?? 0)) / 2, 0);
     for (const [at, coefficient] of blendAt(point).entries()) {
@@ -161,20 +163,23 @@ export function* fitBlends(
 /**
  * Fits the calibration and thresholds for each blend's logits. A softmax gets the identity, because its blend has already fitted the
  * temperature.
+ * @param fixedThreshold If given, the first blend is taken as calibrated, and gets this threshold.
  */
 export function* fitDecisions(
   heldOut: HeldOut,
   blends: readonly Blend[],
   { fitHistograms, heldOutRows }: Pick<Evaluator, 'fitHistograms'> & { readonly heldOutRows: number },
+  fixedThreshold?: number,
 ): Fit<readonly (Decision | null)[]> {
   const { outputs } = heldOut;
   if (isSoftmax(outputs)) return blends.map(() => ({ schema: 1, rows: heldOutRows, scale: 1, finding: null }));
   const next = reader((yield* ask('histogram', heldOut, blends)).narrow);
-  return blends.map(() => {
+  return blends.map((_, at) => {
     const histograms = Array.from({ length: outputCount(outputs) }, () => histogramOf(next(2 * binCount)));
     // Every label counts the same rows, unless a faulty contribution has corrupted the total.
     const totals = new Set(histograms.map((bins) => sumBy(bins, ({ rows }) => rows)));
     const isPlausible = totals.size === 1 && histograms.flat().every(({ rows }) => rows > 0);
-    return isPlausible ? expectDefined(fitHistograms, 'calibration')(histograms, outputs.positive) : null;
+    const fixed = at === 0 ? fixedThreshold : undefined;
+    return isPlausible ? expectDefined(fitHistograms, 'calibration')(histograms, outputs.positive, fixed) : null;
   });
 }

@@ -19,6 +19,8 @@ import { tuningConstants, type RecordedPolicy } from '../../../common/options/tu
 import { baselinePriors, chooseBaseline, wordPartsOf, type Baseline } from './fit-baseline.ts';
 import { asWordHead, headOf, outOfFold, plus, unblend, withHead, withScales } from './saved-form.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
+import { onlyKeywords, startThreshold, type DescriptionStart } from '../head-first/description-start.ts';
+import { splitKeywordPart, trustsDescriptions } from './keyword-part.ts';
 
 /** Everything that `predict` needs. The logits of `words` are added to the adapter's, and `decision` is fitted to that sum. */
 export type CompleteModel = {
@@ -43,6 +45,8 @@ export type KeptFacts = {
   readonly isUnsolved: boolean;
   /** True if the head alone is no better than the label prior, so fine-tuning starts from a random one. */
   readonly hasRandomHead?: boolean | undefined;
+  /** True if the model is the corrected description, because there are too few positives to blend it or to judge fine-tuning. */
+  readonly hasFewLabels?: boolean | undefined;
 };
 
 export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFacts };
@@ -57,6 +61,8 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
     readonly isPair?: boolean | undefined;
     /** The labels whose weights in the initial head come from a description. */
     readonly describedLabels?: readonly string[] | undefined;
+    /** Set if the model reads the keywords of those descriptions. */
+    readonly start?: DescriptionStart | undefined;
     /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */
     readonly headTensors: readonly string[];
     /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
@@ -68,6 +74,8 @@ export const hasBias = ({ headTensors }: LinearTask): boolean => headTensors.len
 const { maxLossShare, minUnsolvedRows, unsolvedLossShare } = tuningConstants.linearStage;
 /** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
 const costOfWords = 2;
+/** With few positives, the best of several blends wins by chance, so it must beat the corrected description by this many nats. */
+const costOfBlending = Number(process.env['COST'] ?? 4);
 
 export type LinearStage = KeptModel & {
   /** The TF-IDF baseline, or null if no words were counted. */
@@ -113,6 +121,8 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
     hasOptionalParts(task) && isDescribed.includes(true)
       ? initialHead && describedWeights(initialHead, isDescribed)
       : undefined;
+  const initialValues = task.headTensors.flatMap((name) => initial.get(name) ?? []).toSorted((a, b) => b.shape.length - a.shape.length);
+  const keywordStart = task.start && { ...task.start, head: Float32Array.from(initialValues.flatMap(({ values }) => [...values])) };
   const heads: readonly LinearPart[] = described ? ['head', 'described'] : ['head'];
   const ofWords = countsWords ? wordPartsOf(task) : [];
   const parts: readonly LinearPart[] = [...heads, ...ofWords, ...(countsWords ? (['baseline'] as const) : [])];
@@ -122,44 +132,56 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
     parts,
     width: initialHead?.shape[1] ?? 0,
     described,
+    keywordStart,
     hasFolds: true,
     lacksBias: !hasBias(task),
   });
   const { outputs, counts } = fitted;
-  const { heldOut, priorFor, priorLoss: pooledLoss } = outOfFold(fitted, task);
+  const { heldOut, meanOf, priorFor, priorLoss: pooledLoss } = outOfFold(fitted, task);
   const partOf = (name: LinearPart): FittedPart => expectDefined(fitted.parts[parts.indexOf(name)], name);
 
-  const ofHeads = heads.flatMap((name) => [priorFor([name]), priorFor([name, ...ofWords])]);
+  const ofHeads = heads.flatMap((name) =>
+    [[name], [name, ...ofWords]].map((names) =>
+      // The logits of the model with keywords already have the label prior.
+      priorFor(names, name === 'described' && keywordStart ? 1 - 1 / names.length : 1),
+    ),
+  );
   const ofCandidates = countsWords ? baselinePriors(task, fitted) : [];
   // The hospitals' intercepts lower the loss by themselves, so a model must beat the blend of nothing else.
   const ofNothing = task.hasIntercepts ? [priorFor([])] : [];
-  const blends = [...(yield* fitBlends(heldOut, [...ofHeads, ...ofCandidates, ...ofNothing], task))];
+  const ofStart = keywordStart && trustsDescriptions(keywordStart, fitted) ? [{ centre: meanOf(['described'], 0), precision: null }] : [];
+  const blends = [...(yield* fitBlends(heldOut, [...ofHeads, ...ofCandidates, ...ofNothing, ...ofStart], task))];
+  const unblended = ofStart.length > 0 ? blends.pop() : undefined;
   const priorLoss = task.hasIntercepts ? expectDefined(blends.pop(), 'blend').loss : pooledLoss;
   const baseline = countsWords ? chooseBaseline(task, fitted, blends.slice(ofHeads.length)) : null;
-  const { name: keptHead, headOnly, best } = bestHead(heads, blends, countsWords);
+  const chosen = bestHead(heads, blends, countsWords);
+  const hasFewLabels = unblended !== undefined && unblended.loss < chosen.loss + costOfBlending;
+  const { name: keptHead, headOnly, best } = hasFewLabels ? { name: 'described' as const, headOnly: unblended, best: unblended } : chosen;
   const hasWords = best !== headOnly;
-  const alone = unblend(heldOut, headOnly.blend, hasBias(task), parts.indexOf(keptHead));
-  const together = unblend(heldOut, best.blend, hasBias(task) || hasWords, parts.indexOf(keptHead));
+  const alone = unblend(heldOut, headOnly.blend, hasBias(task) && !hasFewLabels, parts.indexOf(keptHead));
+  const together = unblend(heldOut, best.blend, (hasBias(task) || hasWords) && !hasFewLabels, parts.indexOf(keptHead));
   const toDecide = [together.calibrated, ...(baseline ? [baseline.blend] : [])];
-  const [decision, ofBaseline = null] = yield* fitDecisions(heldOut, toDecide, { ...task, heldOutRows: counts.rows });
+  const [decision, ofBaseline = null] = yield* fitDecisions(heldOut, toDecide, { ...task, heldOutRows: counts.rows }, hasFewLabels ? startThreshold : undefined);
 
   // The adapter has the bias that is best without words, for programs that load it with PEFT alone.
-  const head = headOf(outputs, partOf(keptHead));
+  const both = keptHead === 'described' && keywordStart ? splitKeywordPart(outputs, partOf(keptHead), keywordStart.keywords) : null;
+  const head = headOf(outputs, both?.head ?? partOf(keptHead));
   const adapter = withHead(initial, task, ({ length }, isBias) =>
     isBias ? plus(head.slice(-length), alone.shift) : head.slice(0, length),
   );
   const factors = ofWords.map((name) => together.factorsOf(parts.indexOf(name)));
-  const words = hasWords ? asWordHead(outputs, ofWords.map(partOf), factors) : null;
+  const terms = hasWords ? asWordHead(outputs, ofWords.map(partOf), factors) : null;
+  const words = both === null ? terms : terms ? { ...terms, keywords: both.keywords } : onlyKeywords(both.keywords, outputs.classes);
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
   const isUnsolved = best.loss > unsolvedLossShare * priorLoss && counts.rows >= minUnsolvedRows;
-  const hasRandomHead = !(headOnly.loss < maxLossShare * priorLoss);
-  const hasLearned = best.loss < maxLossShare * priorLoss;
+  const hasRandomHead = !hasFewLabels && !(headOnly.loss < maxLossShare * priorLoss);
+  const hasLearned = hasFewLabels || best.loss < maxLossShare * priorLoss;
   return {
     model: {
       adapter,
       words: words && { ...words, bias: plus(words.bias, restOfShift) },
-      decision: withScales(decision, together.scales),
+      decision: hasFewLabels ? (decision ?? null) : withScales(decision, together.scales),
     },
     facts: {
       positive,
@@ -170,6 +192,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
       hasLearned,
       isUnsolved,
       hasRandomHead,
+      ...(hasFewLabels && { hasFewLabels }),
     },
     baseline: baseline && baseline.withDecision(ofBaseline),
     start: hasRandomHead ? initial : adapter,

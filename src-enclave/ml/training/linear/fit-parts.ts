@@ -18,6 +18,8 @@ import { weighted, type Rescaling } from './rescaling.ts';
 import { sum, wideUnits, type Fit } from './sums.ts';
 import { interceptTensors } from './site-intercepts.ts';
 import { cellsInUse, gatherCells, scatterCells } from './selected-cells.ts';
+import { aroundKeywordStart } from './keyword-part.ts';
+import { keywordWidth } from '../../model/heads/keyword-head.ts';
 
 type Part = Rescaling &
   Pick<FittedPart, 'name' | 'vocabulary'> & {
@@ -25,10 +27,11 @@ type Part = Rescaling &
     readonly units: NamedTensor;
     /** If set, only these cells of the weights and gradients are sent. */
     readonly cells?: NamedTensor;
+    readonly penalisesBias?: true;
   };
 
 function* describeParts(options: PartsOptions, facts: RowFacts): Fit<readonly Part[]> {
-  const { width } = options;
+  const { width, keywordStart } = options;
   const { outputs, counts, maxCount, models, vocabularies, units } = facts;
   const head = facts.headRescaling(outputCount(outputs));
   const asked = vocabularies.filter(({ kind }) => options.parts.includes(kind));
@@ -37,6 +40,11 @@ function* describeParts(options: PartsOptions, facts: RowFacts): Fit<readonly Pa
 
   return options.parts.map((name): Part => {
     if (name === 'head') return { name, vocabulary: null, width, units: units.head, ...head };
+    if (name === 'described' && keywordStart) {
+      const around = aroundKeywordStart(head, keywordStart, outputs);
+      const all = width + keywordWidth(keywordStart.keywords.descriptions);
+      return { name, vocabulary: null, width: all, units: units.head, penalisesBias: true, ...around };
+    }
     if (name === 'described') {
       const around = aroundDescriptions(head, expectDefined(options.described, 'described head'), outputs);
       return { name, vocabulary: null, width, units: units.head, ...around };
@@ -76,9 +84,10 @@ function gradientOf(matrix: Int32Array, part: Part, model: number, count: number
   return part.toGradient(gradient, model);
 }
 
-function withPenalty({ value, gradient }: Evaluation, point: Float64Array, penalty: number, count: number): Evaluation {
+/** @param free The number of weights at the end of the point that have no penalty. */
+function withPenalty({ value, gradient }: Evaluation, point: Float64Array, penalty: number, free: number): Evaluation {
   let squares = 0;
-  for (let at = 0; at < point.length - count; at++) {
+  for (let at = 0; at < point.length - free; at++) {
     const weight = point[at] ?? 0;
     squares += weight * weight;
     gradient[at] = (gradient[at] ?? 0) + penalty * weight;
@@ -88,8 +97,8 @@ function withPenalty({ value, gradient }: Evaluation, point: Float64Array, penal
 
 export function* fitParts(options: PartsOptions): Fit<FittedParts> {
   const facts = yield* describeRows(options);
-  const { outputs, counts, models, labelWeights } = facts;
-  if (isForManyLabels(options)) return { outputs, counts, parts: yield* fitColumns(options, facts) };
+  const { outputs, counts, matched, models, labelWeights } = facts;
+  if (isForManyLabels(options)) return { outputs, counts, matched, parts: yield* fitColumns(options, facts) };
   const parts = yield* describeParts(options, facts);
   const count = outputCount(outputs);
   const ofPart = <Item>(all: readonly Item[], part: Part): readonly Item[] =>
@@ -129,7 +138,7 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
       const penalty = penaltyOf(part.name, outputs, options);
       return pointsOf(part).map((point, model) => {
         const plain = { value: (losses[model] ?? 0) / wideUnits, gradient: gradientOf(matrix, part, model, count) };
-        return withPenalty(plain, point, penalty, count);
+        return withPenalty(plain, point, penalty, part.penalisesBias ? 0 : count);
       });
     });
   }
@@ -150,5 +159,5 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
       tensors: tensorsOf(part, own),
     };
   });
-  return { outputs, counts, parts: fitted };
+  return { outputs, counts, matched, parts: fitted };
 }

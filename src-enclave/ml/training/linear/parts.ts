@@ -18,6 +18,7 @@ import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs
 import { standardised, withoutBias, type Rescaling } from './rescaling.ts';
 import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
+import type { KeywordStart } from './keyword-part.ts';
 
 /**
  * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. `maxEvaluations` limits the
@@ -71,6 +72,8 @@ export type PartsOptions = LabelSpace &
     readonly revision?: Revised['revision'];
     /** For the part `described`: the weights [classes, width] of the described labels, and zeros for the others. */
     readonly described?: Float32Array | undefined;
+    /** Replaces `described` if the model reads keywords. */
+    readonly keywordStart?: KeywordStart | undefined;
   };
 
 /** Totals over the training rows of all sites. `labels` has the rows of each class. */
@@ -97,6 +100,8 @@ export type FittedParts = {
   readonly outputs: Outputs;
   readonly counts: RowCounts;
   readonly parts: readonly FittedPart[];
+  /** For each described label, the number of its rows that its keywords find. */
+  readonly matched: readonly number[];
 };
 
 function labelWeightsOf(outputs: Outputs, { rows, labels }: RowCounts): Float32Array {
@@ -106,7 +111,7 @@ function labelWeightsOf(outputs: Outputs, { rows, labels }: RowCounts): Float32A
   return Float32Array.from([...shares.map((share) => 0.5 / (1 - share)), ...shares.map((share) => 0.5 / share)]);
 }
 
-export type RowFacts = Pick<FittedParts, 'outputs' | 'counts'> & {
+export type RowFacts = Pick<FittedParts, 'outputs' | 'counts' | 'matched'> & {
   readonly people: number;
   /** The limit of any count of rows or people, if sites may pack their counts. */
   readonly maxCount: number | undefined;
@@ -124,13 +129,17 @@ export const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : par
 
 export function* describeRows(options: PartsOptions): Fit<RowFacts> {
   const { classes, isMultiLabel, width, labels: names = [], minPeople = minTermPeople } = options;
-  const next = reader((yield* sum({ kind: 'counts' }, [], { wide: 5 + classes + width })).wide);
+  const described = options.keywordStart?.labels ?? [];
+  const next = reader((yield* sum({ kind: 'counts' }, [], { wide: 5 + classes + width + described.length })).wide);
   const [rows = 0, people = 0, windows = 0, validationRows = 0, squares = 0] = next(5);
   const counts = { rows: Math.max(1, rows), windows, validationRows, labels: [...next(classes)] };
-  const positive = classes === 2 && !isMultiLabel ? findingLabel(names, counts.labels) : null;
+  // Proposed rows can be mostly positive, but one statement is still evidence only for the described label.
+  const finding = described.length === 1 ? described[0] : undefined;
+  const positive = classes === 2 && !isMultiLabel ? (finding ?? findingLabel(names, counts.labels)) : null;
   const outputs = { classes, isMultiLabel, positive };
 
   const mean = next(width).map((total) => total / wideUnits / Math.max(1, windows));
+  const matched = [...next(described.length)];
   const meanSquare = squares / 256 / Math.max(1, windows);
   const variance = mean.reduce((rest, value) => rest - value * value, meanSquare);
   const headRescaling = (count: number): Rescaling => {
@@ -150,5 +159,5 @@ export function* describeRows(options: PartsOptions): Fit<RowFacts> {
   const unitsFor = (length: number) => vectorOf(Float32Array.of(2 ** 30 / counts.rows / Math.max(1, length)));
   const units = { head: unitsFor(Math.sqrt(meanSquare)), terms: unitsFor(1) };
   const [models, labelWeights] = [options.hasFolds ? folds + 1 : 1, vectorOf(labelWeightsOf(outputs, counts))];
-  return { outputs, counts, people, maxCount, models, vocabularies, labelWeights, units, headRescaling };
+  return { outputs, counts, matched, people, maxCount, models, vocabularies, labelWeights, units, headRescaling };
 }

@@ -2,7 +2,7 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
-import { timesByLabel, type TermWeights, type WordHead } from '../../model/heads/word-head.ts';
+import { noTerms, timesByLabel, type TermWeights, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import type { LinearPart } from '../../../common/wire/linear-sums.ts';
 import type { Blend, BlendPrior, HeldOut } from './fit-blend.ts';
@@ -12,8 +12,6 @@ import type { FittedPart, FittedParts, RowCounts } from './parts.ts';
 import { interceptTensors, type WithIntercepts } from './site-intercepts.ts';
 
 const minRowsForDecision = 10;
-
-const noTerms = { terms: new Float32Array(0), idf: new Float32Array(0), weight: new Float32Array(0) };
 
 export function priorOf(outputs: Outputs, { labels, rows }: RowCounts) {
   const { prior, loss } = mixOfCounts(labels, rows, outputs.isMultiLabel);
@@ -49,7 +47,7 @@ export function asWordHead(
 }
 
 /** Returns a fitted head as the model stores it: weights [classes, width], then the bias. */
-export function headOf(outputs: Outputs, { weights }: FittedPart): Float32Array {
+export function headOf(outputs: Outputs, { weights }: Pick<FittedPart, 'weights'>): Float32Array {
   const { classes } = outputs;
   const byFeature = toClasses(outputs, weights);
   const width = byFeature.length / classes - 1;
@@ -120,7 +118,7 @@ export function outOfFold({ outputs, counts, parts }: FittedParts, task: WithInt
   return {
     heldOut,
     meanOf,
-    priorFor: (names: readonly LinearPart[]): BlendPrior => ({ centre: meanOf(names, 1), precision: 0.2 }),
+    priorFor: (names: readonly LinearPart[], share = 1): BlendPrior => ({ centre: meanOf(names, share), precision: 0.2 }),
     placeOf: (name: LinearPart): number => parts.findIndex((part) => part.name === name),
     priorLoss: counts.rows * loss,
   };

@@ -37,6 +37,9 @@ import {
   type WithIntercepts,
 } from './site-intercepts.ts';
 import { gatherCells, scatterCells } from './selected-cells.ts';
+import { keywordPlaces, keywordWidth } from '../../model/heads/keyword-head.ts';
+import type { DescriptionStart } from '../head-first/description-start.ts';
+import { matchedPositives, withKeywords } from './keyword-part.ts';
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
@@ -74,6 +77,8 @@ export type SiteOptions = LabelSpace &
     readonly termKey?: Uint8Array;
     /** Set for structured extraction. The terms of the kind `words` are then the features of the linear extractor. */
     readonly form?: Form | undefined;
+    /** The part `described` then reads the keywords too. They come from the terms, so that a server cannot search for others. */
+    readonly start?: Pick<DescriptionStart, 'labels' | 'keywords'> | undefined;
     /** Skips redaction. Only for models that are never saved or sent. */
     readonly keepsIdentifiers?: boolean;
   };
@@ -207,7 +212,16 @@ export class BagSite {
     const rows = [train.length, byPerson(train).length, windows, validation.length, totals.squares];
     const valuesOf = (own: Texts) => own.map((text) => filledOf(text).values);
     const tally = form ? tallyOf(form, byPerson(train).map(valuesOf)) : [];
-    return { wide: [rows, countLabels(train, classes), sums, tally] };
+    const { start } = this.#options;
+    const matched = start ? matchedPositives(start, train, await this.#keywordPlaces()) : [];
+    return { wide: [rows, countLabels(train, classes), sums, tally, matched] };
+  }
+
+  #keywordPlaces(): Promise<readonly (readonly number[])[]> {
+    const { descriptions } = expectDefined(this.#options.start, 'descriptions').keywords;
+    return this.#remembered('keywords', [], () =>
+      this.#each(this.#options.train, (text) => keywordPlaces(descriptions, expectDefined(jobs.sourceOf(text)[0], 'text'))),
+    );
   }
 
   #terms(kinds: readonly TermKind[]): Promise<SiteTerms> {
@@ -253,7 +267,7 @@ export class BagSite {
   async #gradients(query: Extract<LinearQuery, { kind: 'gradient' }>, tensors: NamedTensors): Promise<Sums> {
     const outputs = this.#outputs(query.positive);
     const count = outputCount(outputs);
-    const labelWeights = tensorIn(tensors, 'labelWeights', 2 * count).values;
+    const balanced = tensorIn(tensors, 'labelWeights', 2 * count).values;
     const [wide, narrow]: [Float64Array[], Float64Array[]] = [[], []];
     const { train } = this.#options;
     const groups = await this.#remembered('groups', [query.positive, tensors.get(priorTensor)?.values.join(',')], () =>
@@ -261,6 +275,7 @@ export class BagSite {
     );
     for (const part of query.parts) {
       const { rows, weights: shared, cells } = await this.#model(part, tensors, count);
+      const labelWeights = part === 'described' && this.#options.start ? balanced.map(() => 1) : balanced;
       const { units, rounded } = roundingOf(tensors, tensorIn(tensors, `${part}/units`, 1).values[0] ?? 0);
       const inputOf = (row: number) => ({
         targets: targetsOf(outputs, expectDefined(train[row], 'text')),
@@ -376,7 +391,7 @@ export class BagSite {
     part: LinearPart,
     tensors: NamedTensors,
   ): Promise<{ readonly rows: LazyList<readonly SparseRow[]>; readonly width: number }> {
-    const { train, encoder } = this.#options;
+    const { train, encoder, start } = this.#options;
     const [kind, isScoped] = [kindOf(part), tensors.has(`${part}/scoped`)];
     if ((part === 'described' || part === 'overlap') && !hasOptionalParts(this.#options)) throw malformed();
     if (kind === 'head') {
@@ -388,7 +403,14 @@ export class BagSite {
           values: all.subarray(at * width, (at + 1) * width),
         }));
       const rows = await this.#remembered(kind, [], () => vectors(train, this.#progress));
-      return { rows: lazyMap(rows, windowsIn), width };
+      if (part !== 'described' || start === undefined) return { rows: lazyMap(rows, windowsIn), width };
+      const keywords = await this.#keywordPlaces();
+      return {
+        rows: lazyMap([...keywords.keys()], (row) =>
+          withKeywords(windowsIn(expectDefined(rows.at(row), 'vectors')), keywords[row] ?? []),
+        ),
+        width: width + keywordWidth(start.keywords.descriptions),
+      };
     }
     const texts = { ...this.#progress, items: train, inputOf: jobs.sourceOf };
     if (kind === 'overlap') {

@@ -25,6 +25,7 @@ import { FlowerSteps } from '../../../workflows/studies/flower-steps.ts';
 import { unpackModel, fineTuningIn, type PublishedModel } from '../../../ml/training/linear/published-model.ts';
 import type { Invocation } from '../invocation.ts';
 import type { FineTuning } from '../../../common/schemas/results/kept-model.ts';
+import { listsTerms } from '../../../ml/model/heads/word-head.ts';
 
 const [adapterFile, configFile, sidecarFile] = ['adapter_model.safetensors', 'adapter_config.json', 'cloister.json'];
 
@@ -52,7 +53,7 @@ async function saveRound(
   const provenance = first && {
     ...first,
     lineage: withFineTuning(first.lineage, fineTuning, keptRound),
-    revealsText: [...first.revealsText, ...(words ? [wordFileName] : [])],
+    revealsText: [...first.revealsText, ...(listsTerms(words) ? [wordFileName] : [])],
   };
   const described = { ...sidecar, schema: requiredSchema(sidecar, words), ...(words && { words: true }), provenance };
   await writeFileAtomically(join(folder, sidecarFile), `${JSON.stringify(described, null, 2)}\n`);

@@ -63,7 +63,7 @@ type DataServiceOptions = {
   readonly tryTraining: TryTraining;
   readonly measureLengths: MeasureLengths;
   readonly detectors: Detectors;
-  readonly openReader: () => Promise<TextReader>;
+  readonly openReader: (model?: string) => Promise<TextReader>;
   readonly onTestRunImported: (run: string) => void;
 };
 

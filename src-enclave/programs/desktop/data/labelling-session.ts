@@ -7,7 +7,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import { importerOf } from '../../../common/schemas/datasets/dataset.ts';
-import type { LabelAnswer, LabellingProgress, LabellingView } from '../../../common/schemas/datasets/labelling.ts';
+import { rankedPageSize, type Highlight, type LabelAnswer, type LabellingProgress, type LabellingView, type RankedRow } from '../../../common/schemas/datasets/labelling.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { GivenLabels, type GivenLabel } from '../../../data/registry/given-labels.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
@@ -26,10 +26,12 @@ import { checkpointsAround } from '../../../workflows/runs/labelling/learning-cu
 import type { TextReader } from '../../../workflows/runs/labelling/text-reader.ts';
 import { logOnVersion } from '../../../data/registry/dataset-log.ts';
 import { LabelQueue } from './label-queue.ts';
+import { defaultModel } from '../../../common/options/built-in-models.ts';
+import type { Evidence } from '../../../workflows/runs/labelling/description.ts';
 
 export type SessionOptions = {
   readonly data: HospitalData;
-  readonly openReader: () => Promise<TextReader>;
+  readonly openReader: (model?: string) => Promise<TextReader>;
   readonly onProgress: (progress: LabellingProgress) => void;
   readonly nowMs: () => number;
 };
@@ -42,6 +44,13 @@ type Opened = {
 };
 
 const maxListedMatches = 8;
+const maxPassageLength = 400;
+
+const excerptOf = (text: string): string =>
+  text.length > maxPassageLength ? `${Array.from(text).slice(0, maxPassageLength).join('')}…` : text;
+const highlightOf = (found: Evidence | null): Highlight | null =>
+  found && { text: found.text, start: found.start, end: found.end };
+
 /** How long the first row waits for the model's ranking. After that, it waits only for the ranking by the description's keywords. */
 export const maxWaitForRankingMs = 3000;
 
@@ -69,7 +78,7 @@ export class LabellingSession extends LabelQueue<LabelAnswer, GivenLabel> {
       labels: card.toLabel.labels,
       isMultiLabel: hasLabelSets(card.task),
       proposes: card.toLabel.proposes,
-      openReader: options.openReader,
+      openReader: async () => await options.openReader(defaultModel(card.task)),
       onChanged: () => options.onProgress(this.#progress()),
     });
     this.#rows = this.follower.ranking.rows;
@@ -122,15 +131,8 @@ export class LabellingSession extends LabelQueue<LabelAnswer, GivenLabel> {
       this.#shown = found && { one: found.next, isProposed: found.isProposed };
     }
     const one = this.#shown?.one ?? null;
-    const matches = ranking
-      .bestMatches()
-      .slice(0, maxListedMatches)
-      .flatMap((row) => {
-        const highlight = ranking.highlight(this.#rowOf(row));
-        const passage = highlight && this.#rowOf(row)[highlight.text]?.slice(highlight.start, highlight.end);
-        return passage ? [{ row, passage }] : [];
-      });
-    for (const { row } of one ? [one, ...matches] : matches) this.#seen.add(row);
+    const matches = this.#listed(ranking.bestMatches().slice(0, maxListedMatches)).filter(({ status }) => status !== null);
+    if (one) this.#seen.add(one.row);
     return {
       toLabel,
       progress: this.#progress(),
@@ -138,14 +140,30 @@ export class LabellingSession extends LabelQueue<LabelAnswer, GivenLabel> {
       canUndo: this.canUndo,
       description: this.#description,
       matches,
+      search: ranking.search?.description.summary ?? null,
       shown: one && {
         row: one.row,
         first: one.first,
         second: one.second,
         labels: this.#labels.get(one.row)?.labels ?? [],
-        highlight: ranking.highlight(one),
+        highlight: highlightOf(ranking.evidenceIn(one)),
       },
     };
+  }
+
+  ranked(page: number): { readonly rows: RankedRow[]; readonly total: number } {
+    const all = this.follower.ranking.bestMatches();
+    return { rows: this.#listed(all.slice(page * rankedPageSize, (page + 1) * rankedPageSize)), total: all.length };
+  }
+
+  #listed(rows: readonly number[]): RankedRow[] {
+    return rows.map((row) => {
+      this.#seen.add(row);
+      const one = this.#rowOf(row);
+      const evidence = this.follower.ranking.evidenceIn(one);
+      const passage = evidence && one[evidence.text]?.slice(evidence.start, evidence.end);
+      return { row, passage: excerptOf(passage ?? one.first), status: evidence?.status ?? null };
+    });
   }
 
   /** Saves the description, or removes it if it is empty, and chooses the next row again. @throws Failure option-invalid, disk-full. */

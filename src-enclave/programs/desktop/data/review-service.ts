@@ -145,6 +145,7 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
     undo: (asked) => sessionAfter(asked, (current) => current.undo()),
     describe: (asked) => sessionAfter(asked, (current) => current.describe(asked.description)),
     choose: ({ dataset, row }) => sessionAfter({ dataset }, (current) => current.choose(row)),
+    ranked: ({ dataset, page }) => inLabellingTurn(async () => (await sessionFor(dataset)).ranked(page)),
     keep: ({ dataset }) =>
       inLabellingTurn(async () => {
         const { version } = await keepValues(vault.expectOpen(), dataset, options.nowMs());

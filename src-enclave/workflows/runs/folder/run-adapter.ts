@@ -19,6 +19,7 @@ import type { StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { CompleteModel } from '../../../ml/training/linear/fit-linear.ts';
 import type { ModelSession } from '../../../ml/training/model-session.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
+import { listsTerms } from '../../../ml/model/heads/word-head.ts';
 
 /** The subfolder of a run that holds its linear model until the run has finished. */
 export const linearFolder = 'linear-adapter';
@@ -100,7 +101,7 @@ export async function saveTrainedAdapter(
   const contents = {
     isGenerative: head.kind === 'languageModel',
     hasEmbeddings: hasEmbeddings(layout.entries.map(({ name }) => name)),
-    hasWords: definition.words !== null,
+    hasWords: listsTerms(definition.words),
   };
   await saveAdapter(folder, {
     definition,

@@ -6,12 +6,11 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { isAbort } from '../../../common/base/failure.ts';
 import type { LabelGain, RankingProgress } from '../../../common/schemas/datasets/labelling.ts';
-import { describedLabel, fitBlend } from './blend.ts';
-import { bestByKeywords, Description, weighKeywords } from './description.ts';
+import { fitDescribedModel } from './described-model.ts';
+import { describedLabel, Description } from './description.ts';
 import { fitLabelModel, type LabelShape } from './label-model.ts';
 import { checkpointsAround, measureGain } from './learning-curve.ts';
-import { maxKeywordMatches, Ranking, sourceOf, type GivenByRow, type PoolRow } from './ranking.ts';
-import { meanOfRows } from './spans.ts';
+import { Ranking, type GivenByRow, type PoolRow } from './ranking.ts';
 import type { TextReader } from './text-reader.ts';
 
 type ActiveLearnerOptions<Row> = {
@@ -159,23 +158,21 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
 
   async #read(rows: readonly Row[]): Promise<void> {
     const reader = await this.#openReader();
-    const texts = await reader.read(rows, this.#abort.signal, { hasSpans: this.#options.proposes });
+    const texts = await reader.read(rows, this.#abort.signal);
     for (const [at, { row }] of rows.entries()) this.ranking.addText(row, expectDefined(texts[at], 'text'));
   }
 
   /** Ranks the pool by the description's keywords at once, and by its meaning as soon as the model has loaded. */
   async #startSearch(): Promise<void> {
-    const [{ pool, allRows, labels, isMultiLabel }, { signal }, wanted] = [this.#options, this.#abort, this.#wanted];
+    const [{ allRows, labels, isMultiLabel }, { signal }, wanted] = [this.#options, this.#abort, this.#wanted];
     const { text, rankedByKeywords } = wanted;
     if (text === null) await this.ranking.startSearch(null).then(rankedByKeywords.resolve);
     else {
-      const sources = pool.filter(({ part }) => part === 'train').map(sourceOf);
-      const description = new Description(await weighKeywords(text, sources, signal));
+      const description = new Description(text);
       await this.ranking.startSearch({ description, label: describedLabel(text, labels, isMultiLabel) }, signal);
       rankedByKeywords.resolve();
       const reader = await this.#openReader();
-      const [read] = await reader.read([{ first: text, second: null }], signal);
-      description.vector = meanOfRows(expectDefined(read, 'description').vectors, reader.width);
+      description.setHead(await reader.describe(text));
     }
     this.#isSearching = text !== null && allRows !== undefined;
     wanted.isNew = false;
@@ -185,12 +182,9 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
   /** Adds the best keyword matches from outside the pool. It gives up if the description changes meanwhile. */
   async #searchAllRows(): Promise<void> {
     const [{ ranking }, { signal }, wanted] = [this, this.#abort, this.#wanted];
-    const { keywordShare } = expectDefined(ranking.search ?? undefined, 'search').description;
-    const shareOf = (one: Row): number =>
-      one.part === 'train' && !ranking.rows.has(one.row) ? keywordShare(sourceOf(one)) : 0;
     const isOutdated = (): boolean => signal.aborted || wanted.isNew || wanted !== this.#wanted;
     const rows = expectDefined(this.#options.allRows, 'rows')();
-    await ranking.addFound(await bestByKeywords(rows, shareOf, maxKeywordMatches, isOutdated), signal);
+    await ranking.searchOutside(rows, isOutdated, signal);
     this.#isSearching = false;
   }
 
@@ -207,8 +201,11 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
     if (proposes) {
       const [labelled, { search }] = [all.filter(({ isTrain }) => isTrain), ranking];
       const fitted = await fitLabelModel(labelled, shape, { signal });
-      const blend = search && fitBlend(search.description.score, search.label, labelled);
-      await ranking.rescore({ fitted, blend }, signal);
+      const { description: { start } = { start: null }, label = null } = search ?? {};
+      // If it is unknown which label the description stands for, the labels cannot correct it.
+      const correcting = label === null ? [] : labelled.map((one) => ({ ...one, hasFinding: one.labels.includes(label) }));
+      const described = start && (await fitDescribedModel(start, correcting, { signal }));
+      await ranking.rescore({ fitted, described }, signal);
     }
     if (!isComplete) return;
     // The advice depends only on the labels up to the last checkpoint, so it is the same after a restart.

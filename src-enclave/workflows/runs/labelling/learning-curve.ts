@@ -1,5 +1,5 @@
 // Measures the learning curve on the labelled test rows, and derives the advice on when to stop from confidence intervals. The curve is that
-// of the model fitted on the labels alone, because a test run or study does not use the description either.
+// of the model fitted on the labels alone, so that it shows what they add.
 
 import { meanOf, sumBy } from '../../../common/base/sums.ts';
 import { minCasesForAdvice, negligibleGain, type LabelGain } from '../../../common/schemas/datasets/labelling.ts';

@@ -1,13 +1,14 @@
-// Holds the rows that can be offered for labelling and decides their order. With a description, the best matches come first. After ten
-// labels they alternate with the rows that the model is least certain about, for as long as the described label is the rarer one.
+// Holds the rows that can be offered for labelling and decides their order. With a description, the rows on either side of its decision
+// take turns, the least certain first. Without one, or once the labels overrule it, the model of the labels proposes its least certain row.
 
 import { setImmediate as turn } from 'node:timers/promises';
 import { throwIfCancelled } from '../../../common/base/failure.ts';
 import type { DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
-import type { Highlight } from '../../../common/schemas/datasets/labelling.ts';
-import type { Blend } from './blend.ts';
-import type { Description } from './description.ts';
-import { minLabelsToFit, uncertaintyOf, type LabelModel } from './label-model.ts';
+import { isMatch } from '../../../common/notes/keyword-search.ts';
+import { startThreshold } from '../../../ml/training/head-first/description-start.ts';
+import type { DescribedModel } from './described-model.ts';
+import type { Description, Evidence } from './description.ts';
+import { uncertaintyOf, type LabelModel } from './label-model.ts';
 import type { ReadText } from './text-reader.ts';
 
 type Pooled = Pick<DatasetRow, 'part'> & { readonly row: number };
@@ -46,13 +47,14 @@ export const sourceOf = ({ first, second }: PoolRow): readonly string[] =>
 /** How many unlabelled training rows are encoded: the best keyword matches, and a random sample. This bounds the time and the memory. */
 export const [maxKeywordMatches, maxRandomCandidates] = [1000, 1000];
 const rowsBetweenPauses = 16;
-/** Rows that match the keywords but are not encoded yet rank after all encoded rows. */
-const notEncoded = -1e6;
+const cut = Math.log(startThreshold / (1 - startThreshold));
+/** The log-odds of a row with a keyword until it is encoded. */
+const assumedOdds = { found: cut + 1, denied: cut - 2 };
 
 /** `label` is the label that the description stands for, if that is known. */
 type Search = { readonly description: Description; readonly label: number | null };
-/** `fitted` is null until there are enough labels, and `blend` is null without a description. */
-type Models = { readonly fitted: LabelModel | null; readonly blend: Blend | null };
+/** `fitted` is null until there are enough labels, and `described` is null without a description. */
+type Models = { readonly fitted: LabelModel | null; readonly described: DescribedModel | null };
 type Scores = { readonly matches: Map<number, number>; readonly doubts: Map<number, number> };
 
 export class Ranking<Row extends PoolRow> {
@@ -63,9 +65,9 @@ export class Ranking<Row extends PoolRow> {
   readonly #rows: Map<number, Row>;
   /** The rows that the keyword search has added to the sample. */
   readonly #found = new Set<number>();
-  #keywordMatches: readonly { readonly one: Row; readonly share: number }[] = [];
+  #keywordMatches: readonly { readonly one: Row; readonly odds: number }[] = [];
   #search: Search | null = null;
-  #models: Models = { fitted: null, blend: null };
+  #models: Models = { fitted: null, described: null };
   #scores: Scores = { matches: new Map(), doubts: new Map() };
 
   /**
@@ -95,24 +97,29 @@ export class Ranking<Row extends PoolRow> {
     this.#search = search;
     for (const row of this.#found) if (!this.#answered.has(row)) this.#rows.delete(row);
     this.#found.clear();
-    await this.#addKeywordMatches([...this.#rows.values()], signal);
+    this.#keywordMatches = await this.#searchRows(this.#rows.values(), Infinity, () => false, signal);
     const needed = new Set(this.candidates().map(({ row }) => row));
     for (const row of this.texts.keys()) if (!needed.has(row) && !this.#answered.has(row)) this.texts.delete(row);
   }
 
   /** Falls back to random order. */
   reset(): void {
-    [this.#search, this.#models, this.#keywordMatches] = [null, { fitted: null, blend: null }, []];
+    [this.#search, this.#models, this.#keywordMatches] = [null, { fitted: null, described: null }, []];
     this.#scores = { matches: new Map(), doubts: new Map() };
   }
 
-  /** Adds training rows from outside the sample that match the keywords. */
-  async addFound(rows: readonly Row[], signal?: AbortSignal): Promise<void> {
-    for (const one of rows) {
-      this.#rows.set(one.row, one);
+  /** Adds the best keyword matches among the rows outside the sample, unless the search `isOutdated` first. */
+  async searchOutside(all: AsyncIterable<Row>, isOutdated: () => boolean, signal?: AbortSignal): Promise<void> {
+    const rows = this.#rows;
+    const outside = async function* () {
+      for await (const one of all) if (!rows.has(one.row)) yield one;
+    };
+    const found = await this.#searchRows(outside(), maxKeywordMatches, isOutdated, signal);
+    for (const { one } of found) {
+      rows.set(one.row, one);
       this.#found.add(one.row);
     }
-    await this.#addKeywordMatches(rows, signal);
+    this.#keywordMatches = [...this.#keywordMatches, ...found].toSorted((a, b) => b.odds - a.odds);
   }
 
   /** Returns the unanswered training rows that should be encoded, the most promising first. */
@@ -141,8 +148,7 @@ export class Ranking<Row extends PoolRow> {
 
   /** Returns the next row to label, or null when every row has been answered. */
   next(given: GivenByRow): ReturnType<typeof nextRow<Row>> {
-    const priorities = this.#wantsMatch(given) ? this.#matchScores() : this.#scores.doubts;
-    return nextRow([...this.#rows.values()], this.#answered, priorities);
+    return nextRow([...this.#rows.values()], this.#answered, this.#priorities(given));
   }
 
   /** Returns the unanswered training rows in the order of how well they match the description. */
@@ -152,44 +158,58 @@ export class Ranking<Row extends PoolRow> {
   }
 
   /** Returns the passage that matches the description. Validation and test rows never have one, so that their labels stay independent. */
-  highlight(one: Row): Highlight | null {
+  evidenceIn(one: Row): Evidence | null {
     if (one.part !== 'train' || this.#search === null) return null;
-    return this.#search.description.highlight(this.texts.get(one.row) ?? { source: sourceOf(one) });
+    return this.#search.description.evidenceIn(this.texts.get(one.row) ?? { source: sourceOf(one) });
   }
 
-  #wantsMatch(given: GivenByRow): boolean {
-    if (this.#search === null) return false;
-    const { label } = this.#search;
+  #priorities(given: GivenByRow): ReadonlyMap<number, number> {
+    if (this.#search === null) return this.#scores.doubts;
+    const [{ label }, { fitted, described }] = [this.#search, this.#models];
     const training = [...given].filter(([row]) => this.#rows.get(row)?.part === 'train');
-    if (training.length < minLabelsToFit) return true;
-    // Every second row is chosen without the description, so that a misleading one cannot keep the model from learning.
-    if (training.length % 2 === 1) return false;
-    return label !== null && 2 * training.filter(([, labels]) => labels.includes(label)).length <= training.length;
+    const isFindingsTurn = training.length % 2 === 0;
+    if (fitted !== null && (label === null || described?.isTrusted === false)) {
+      // Every second row is still the best match, for as long as the described label is the rarer one.
+      const positives = training.filter(([, labels]) => label !== null && labels.includes(label)).length;
+      const wantsMatch = isFindingsTurn && label !== null && 2 * positives <= training.length;
+      return wantsMatch ? this.#matchScores() : this.#scores.doubts;
+    }
+    // A row on the wanted side of the threshold comes before any on the other side.
+    const priorityOf = (odds: number): number => -Math.abs(odds - cut) - (odds >= cut === isFindingsTurn ? 0 : 1e6);
+    return new Map([...this.#matchScores()].map(([row, odds]) => [row, priorityOf(odds)]));
   }
 
   #matchScores(): ReadonlyMap<number, number> {
-    const byKeywords = this.#keywordMatches.map(({ one, share }) => [one.row, notEncoded + share] as const);
-    return new Map([...byKeywords, ...this.#scores.matches]);
+    return new Map([...this.#keywordMatches.map(({ one, odds }) => [one.row, odds] as const), ...this.#scores.matches]);
   }
 
-  #score(row: number, text: ReadText, { fitted, blend }: Models, { matches, doubts }: Scores): void {
+  #score(row: number, text: ReadText, { fitted, described }: Models, { matches, doubts }: Scores): void {
     if (this.#rows.get(row)?.part !== 'train') return;
-    const odds = fitted?.(text) ?? null;
-    if (odds !== null) doubts.set(row, uncertaintyOf(odds));
-    if (blend === null) return;
-    matches.set(row, blend(text, odds));
+    if (fitted !== null) doubts.set(row, uncertaintyOf(fitted(text)));
+    if (described !== null) matches.set(row, described.oddsOf(text));
   }
 
-  async #addKeywordMatches(rows: readonly Row[], signal?: AbortSignal): Promise<void> {
-    const keywordShare = this.#search?.description.keywordShare;
-    if (keywordShare === undefined) return;
-    const matches = [...this.#keywordMatches];
-    for (const [at, one] of rows.entries()) {
-      if (at % (16 * rowsBetweenPauses) === 0) await turn();
+  /** Returns at most `limit` training rows with a keyword, those that are not denied first. It holds at most twice that many. */
+  async #searchRows(
+    rows: Iterable<Row> | AsyncIterable<Row>,
+    limit: number,
+    isOutdated: () => boolean,
+    signal?: AbortSignal,
+  ) {
+    const description = this.#search?.description;
+    if (description === undefined) return [];
+    const found: { readonly one: Row; readonly odds: number }[] = [];
+    const prune = () => found.sort((a, b) => b.odds - a.odds).splice(limit);
+    let searched = 0;
+    for await (const one of rows) {
+      if (searched++ % (4 * rowsBetweenPauses) === 0) await turn();
       throwIfCancelled(signal);
-      const share = one.part === 'train' ? keywordShare(sourceOf(one)) : 0;
-      if (share > 0) matches.push({ one, share });
+      if (isOutdated()) return [];
+      const mention = one.part === 'train' ? description.search(sourceOf(one)) : undefined;
+      if (mention === undefined) continue;
+      if (found.push({ one, odds: assumedOdds[isMatch(mention) ? 'found' : 'denied'] }) >= 2 * limit) prune();
     }
-    this.#keywordMatches = matches.toSorted((a, b) => b.share - a.share);
+    prune();
+    return found;
   }
 }

@@ -11,6 +11,7 @@ import { initialParameters } from '../run-model.ts';
 import type { EncodedData } from './encode-data.ts';
 import type { RunData } from './read-data.ts';
 import { federationOf, type RunRequest } from './run-request.ts';
+import { privateKeywords } from '../../../ml/training/head-first/description-start.ts';
 
 export type BuiltModel = Awaited<ReturnType<typeof buildModel>>;
 
@@ -36,5 +37,6 @@ export async function buildModel(
   });
   const recipe = described?.recipe ?? chosen;
   const rows = { train: texts.train, hospitals: textsByHospital, splitsByHash: options.splitsByHash === true };
-  return { definition, initial, from, described, recipe, privacy: planPrivacy(recipe, definition, rows) };
+  const privacy = planPrivacy(recipe, definition, rows);
+  return { definition: definition.withWords(privateKeywords(recipe)), initial, from, described, recipe, privacy };
 }

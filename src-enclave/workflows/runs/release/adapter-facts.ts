@@ -12,7 +12,7 @@ import {
   type AdapterContents,
 } from '../../../ml/model/adapters/revealing-files.ts';
 import { decisionFileName } from '../../../ml/model/adapters/decision-file.ts';
-import { hasWordPairs, wordFileName } from '../../../ml/model/adapters/word-file.ts';
+import { hasTermsFile, hasWordPairs, wordFileName } from '../../../ml/model/adapters/word-file.ts';
 import { readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
 import { guaranteeOf, type Lineage, type Provenance } from '../../../common/schemas/results/provenance.ts';
 import { generatesText } from '../../../common/schemas/tasks/index.ts';
@@ -34,14 +34,17 @@ export type AdapterFacts = AdapterContents & {
  */
 export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = false): AdapterFacts {
   const sidecar = readSidecar(folder);
-  const beside = isWeightsOnly ? [] : [wordFileName, decisionFileName, profileFileName];
+  // Keywords without terms come from the descriptions, and under differential privacy their weights do too.
+  const hasWords = !isWeightsOnly && hasTermsFile(folder);
+  const isFitted = hasWords || guaranteeOf(lineage) === null;
+  const beside = isWeightsOnly ? [] : [...(isFitted ? [wordFileName] : []), decisionFileName, profileFileName];
   const filesWithoutNoise = beside.filter((name) => existsSync(join(folder, name)));
   const tensorNames = [...readSafetensorsFile(join(folder, weightsFileName)).tensors.keys()];
   const hasClassifier = tensorNames.some((name) => /\.(classifier|score)\./.test(name));
   const contents = {
     isGenerative: sidecar === null ? !hasClassifier : generatesText(sidecar),
     hasEmbeddings: hasEmbeddings(tensorNames),
-    hasWords: filesWithoutNoise.includes(wordFileName),
+    hasWords,
   };
   return {
     ...contents,

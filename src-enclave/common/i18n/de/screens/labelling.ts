@@ -35,9 +35,19 @@ export const labelling: Translation<typeof english> = {
   search: {
     label: 'Wonach suchen Sie?',
     submit: 'Sortieren',
-    example: 'Geben Sie wenige Wörter ein, etwa „Pleuraerguss“, um zuerst die Texte zu sehen, die das erwähnen.',
-    mentions:
-      'Die Suche findet Erwähnungen, auch Verneinungen wie „kein Erguss“. Ihre Labels bestimmen nach und nach die Reihenfolge.',
+    example: 'Geben Sie den Befund und andere Wörter dafür mit Kommas ein, etwa „Pleuraerguss, Hydrothorax“.',
+    found: 'Die Beschreibung findet {{found}} von {{searched}} Texten. {{denied}} weitere verneinen den Befund nur.',
+    unmeasured: 'Nicht gemessen',
+    unmeasuredHelp:
+      'Niemand hat dieses Ergebnis geprüft. Labeln Sie zehn Texte, um es zu korrigieren, und starten Sie einen Testlauf, um es zu messen.',
+    tooLittle:
+      'Die Beschreibung findet zu wenige Texte, um ein Modell zu beginnen. Ergänzen Sie andere Wörter für den Befund, oder labeln Sie weiter, damit Cloister allein aus Ihren Labels lernt.',
+    phrases: { title: 'Texte je Ausdruck', phrase: 'Ausdruck', found: 'Gefunden', denied: 'Nur verneint' },
+    statuses: { affirmed: 'Bejaht', past: 'Früher', uncertain: 'Unsicher', denied: 'Verneint', similar: 'Ähnlich' },
+    all: 'Rangliste …',
+    allTitle: 'Rangliste',
+    allHelp:
+      'Die Liste enthält {{count}} Texte ohne Label, der beste Treffer steht zuerst. Der Testdatensatz fehlt, damit seine Labels verblindet bleiben. Wählen Sie einen Text, um ihn zu labeln.',
     matches: 'Beste Treffer',
     ranking: 'Die Sortierung läuft: {{read}} von {{candidates}} Kandidaten sind gelesen.',
     none: 'Es wurden keine weiteren guten Treffer gefunden.',

@@ -32,9 +32,18 @@ export const labelling = {
   search: {
     label: 'What are you looking for?',
     submit: 'Rank',
-    example: 'Type a few words, such as “pleural effusion”, to see the texts that mention it first.',
-    mentions:
-      'This finds mentions, including denials such as “no effusion”. Your labels gradually take over the ranking.',
+    example: 'Type the finding and other words for it, with commas, such as “pleural effusion, hydrothorax”.',
+    found: 'The description finds {{found}} of {{searched}} texts, and {{denied}} more only deny it.',
+    unmeasured: 'Not measured',
+    unmeasuredHelp: 'Nobody has checked this result. Label ten texts to correct it, and start a test run to measure it.',
+    tooLittle:
+      'The description finds too few texts to start a model. Add other words for the finding, or go on labelling, so that Cloister learns from your labels alone.',
+    phrases: { title: 'Texts with each phrase', phrase: 'Phrase', found: 'Found', denied: 'Only denied' },
+    statuses: { affirmed: 'Affirmed', past: 'In the past', uncertain: 'Uncertain', denied: 'Denied', similar: 'Similar' },
+    all: 'Ranked list…',
+    allTitle: 'Ranked list',
+    allHelp:
+      'The list has {{count}} unlabelled texts, with the best match first. It omits the test set, so that its labels stay blind. Choose a text to label it.',
     matches: 'Best matches',
     ranking: 'Still ranking: {{read}} of {{candidates}} candidates read.',
     none: 'No further close matches were found.',
