@@ -3,7 +3,9 @@
 // A finding never contains the matched text. It may be counted and shown as offsets, and nothing else about it may be stored.
 
 /** The version recorded in every report. Increase it whenever a change to a detector or a gazetteer changes what is found. */
-export const identifierCheckVersion = '3.4.0';
+export const identifierCheckVersion = '3.5.0';
+/** The version that redacted laboratory terms such as "P.C.R.". */
+export const versionRedactingTests = '3.4.0';
 /** The version that redacted words such as "Male" before an age. */
 export const versionRedactingDescriptions = '3.3.0';
 /** The version that did not search a text for the values of its row's identifier columns, and redacted words of speech. */

@@ -4,6 +4,7 @@
 import { wordSet } from './gazetteer/medical-words.ts';
 import { titles } from './detectors/people-words.ts';
 import { listsOf } from './detectors/tagged.ts';
+import { dottedTests, laboratoryWords } from './laboratory-terms.ts';
 import { matchesOf, subjectOf, type Subject, type Word } from './subject.ts';
 import { inList, isSpelledBit } from './tagger/lexicon.ts';
 
@@ -62,7 +63,9 @@ const describesPatient = (text: string, word: Word): boolean =>
 /** Returns the subject without these ordinary words, so that no detector takes them for names. */
 export function withoutOrdinaryWords(subject: Subject): Subject {
   const turns = turnStarts(subject.text);
+  const terms = laboratoryWords(subject);
   const isOrdinary = (word: Word): boolean =>
+    terms.has(word) ||
     contraction.test(word.key) ||
     (turns.has(word.start) && opensSentence(subject.text, word)) ||
     describesPatient(subject.text, word);
@@ -77,7 +80,14 @@ export function ordinaryWordsAsNames(original: string): (redacted: string) => st
   const subject = subjectOf(original);
   const kept = new Set(withoutOrdinaryWords(subject).words);
   const ordinary = new Set(
-    subject.words.filter((word) => !kept.has(word)).map(({ start, end }) => original.slice(start, end)),
+    subject.words
+      .filter((word) => !kept.has(word) && !word.isInitial)
+      .map(({ start, end }) => original.slice(start, end)),
   );
-  return (redacted) => redacted.replaceAll(/[\p{L}'’]+/gu, (word) => (ordinary.has(word) ? '[NAME]' : word));
+  for (const [letters] of dottedTests(original)) ordinary.add(letters);
+  return (redacted) =>
+    redacted
+      .replaceAll(/\p{Lu}(?:\.\p{Lu}){2}|[\p{L}'’]+/gu, (word) => (ordinary.has(word) ? '[NAME]' : word))
+      // The words of one name had one placeholder.
+      .replaceAll(/\[NAME\](?: \[NAME\])+/gu, '[NAME]');
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { defaultMasked } from '../../../src-enclave/data/identifiers/default-redaction.ts';
+import { ordinaryWordsAsNames } from '../../../src-enclave/data/identifiers/ordinary-words.ts';
 
 const asked = 'Doctor: Does anything run in your family?\n';
 
@@ -44,3 +45,32 @@ it.each(['Mr Male, 40 years old', 'John Male, 40 years old', 'Name: Male, 40 yea
     expect(defaultMasked(text)).toMatch(/\[NAME\], 40 years old$/);
   },
 );
+
+it.each([
+  'The patient had a positive culture for Pseudomona Aureaginosa, which was treated.',
+  'Cultures grew Stenotrophomonas Maltofilia and Klebsiella Oxitoca.',
+  'Tests were performed (complete analytical with P.C.R., serology).',
+  'The diagnosis was made by P.C.R. of the fluid.',
+  'Laboratory: V.S.G. 40, P.C.R. 12 mg/l.',
+])('keeps an organism, and a test that is abbreviated with full stops: %s', (text) => {
+  expect(defaultMasked(text)).toBe(text);
+});
+
+it.each([
+  ['Patient P.C.R., with cough.', 'P.C.R'],
+  ['We present P.C.R., a 40-year-old man.', 'P.C.R'],
+  ['She was seen by P.C.R. today.', 'P.C.R'],
+  ['Dr. P.C.R. Okafor saw her.', 'P.C.R'],
+  ['Discussed with P.C.R. Okafor today.', 'Okafor'],
+  ['Diagnosis by J.M.R. of the ward.', 'J.M.R'],
+  ['It grew Klebsiella Maria Garcia was informed.', 'Maria'],
+])('still redacts initials and names in such places: %s', (text, name) => {
+  expect(defaultMasked(text)).not.toContain(name);
+});
+
+it('aligns such a text with its redaction by an earlier version', () => {
+  const text = 'It grew Pseudomona Aureaginosa, as shown by P.C.R. of the fluid.';
+  const aligned = ordinaryWordsAsNames(text);
+  for (const organism of ['Pseudomona [NAME]', '[NAME]'])
+    expect(aligned(`It grew ${organism}, as shown by [NAME]. of the fluid.`)).toBe(aligned(defaultMasked(text)));
+});

@@ -15,6 +15,7 @@ import { sumOf } from '../../../common/base/sums.ts';
 import {
   identifierCheckVersion,
   versionRedactingDescriptions,
+  versionRedactingTests,
   versionWithoutOwnIdentifiers,
 } from '../../identifiers/identifier-class.ts';
 import { ordinaryWordsAsNames } from '../../identifiers/ordinary-words.ts';
@@ -38,8 +39,12 @@ const ownPlaceholder = /\[(?:NAME|PLACE|PHONE|FAX|EMAIL|CODE|[A-Z]+ (?:ID|NUMBER
  */
 export function sameTextTest({ identifiers: { version, singly, sample } }: DatasetCard) {
   const hasOtherRules =
-    ![identifierCheckVersion, versionRedactingDescriptions, versionWithoutOwnIdentifiers].includes(version) ||
-    sumOf(Object.values(singly)) + (sample?.maskedAgain ?? 0) > 0;
+    ![
+      identifierCheckVersion,
+      versionRedactingTests,
+      versionRedactingDescriptions,
+      versionWithoutOwnIdentifiers,
+    ].includes(version) || sumOf(Object.values(singly)) + (sample?.maskedAgain ?? 0) > 0;
   const mayDiffer = ({ identifierColumns }: IncomingRow): boolean =>
     hasOtherRules || version !== identifierCheckVersion || identifierColumns !== 'same';
   const isSame = (stored: Texts, incoming: IncomingRow): boolean => {
