@@ -55,9 +55,9 @@ export const hubFailures = {
   hubBlocked:
     'Der Zugriff auf {{repo}} wurde verweigert (Status 403). Möglicherweise bietet ein Mirror dieses Modell nicht an, oder ein Proxy blockiert es. Prüfen Sie {{page}} und ein etwaiges Zugangstoken, fragen Sie den Betreiber, oder fügen Sie das Modell aus einem Ordner hinzu.',
   hubDenied:
-    'Der Hub hat den Zugriff auf {{repo}} verweigert. Möglicherweise ist das Zugangstoken abgelaufen, der Lizenz wurde nicht zugestimmt, oder das Modell existiert nicht. Prüfen Sie das Token und {{page}}.',
+    'Der Hub hat den Zugriff auf {{repo}} verweigert. Möglicherweise ist das Zugangstoken abgelaufen oder nicht berechtigt, oder das Modell existiert nicht. Prüfen Sie das Token und {{page}}.',
   hubDeniedWithoutToken:
-    'Der Hub hat den Zugriff auf {{repo}} ohne Zugangstoken verweigert. Das Modell ist privat, verlangt die Zustimmung zu seiner Lizenz oder existiert nicht. Prüfen Sie den Namen, stimmen Sie der Lizenz unter {{page}} zu, und hinterlegen Sie ein Zugangstoken für Ihr Konto.',
+    'Der Hub hat den Zugriff auf {{repo}} ohne Zugangstoken verweigert. Das Modell ist privat oder existiert nicht, oder ein Mirror bietet es nicht an. Prüfen Sie den Namen und {{page}}, oder hinterlegen Sie ein Zugangstoken.',
   hubRevisionMissing:
     '{{repo}} hat auf dem Hub keine Revision {{revision}}. Geben Sie einen vorhandenen Branch, Tag oder Commit an.',
   hubFileMissing: '{{repo}} hat auf dem Hub keine Datei {{file}}. Prüfen Sie den Dateinamen auf der Seite des Modells.',

@@ -48,9 +48,9 @@ export const hubFailures = {
   hubBlocked:
     'Access to {{repo}} was refused (status 403). A mirror may not offer this model, or a proxy may block it. Check {{page}} and any access token, ask the operator, or add the model from a folder.',
   hubDenied:
-    'The hub denied access to {{repo}}. The access token may have expired, the licence may not have been accepted, or the model may not exist. Check the token and {{page}}.',
+    'The hub denied access to {{repo}}. The access token may have expired or may lack access, or the model may not exist. Check the token and {{page}}.',
   hubDeniedWithoutToken:
-    'The hub denied access to {{repo}} without an access token. The model is private, requires you to accept its licence, or does not exist. Check the name, accept the licence at {{page}} and provide an access token for your account.',
+    'The hub denied access to {{repo}} without an access token. The model is private or does not exist, or a mirror does not offer it. Check the name and {{page}}, or provide an access token.',
   hubRevisionMissing: '{{repo}} has no revision {{revision}} on the hub. Specify an existing branch, tag or commit.',
   hubFileMissing: "{{repo}} has no file {{file}} on the hub. Check the file name on the model's page.",
   hubModelMissing: "The hub has no model {{repo}}{{orRevision}}. Check the name on the model's page.",

@@ -51,8 +51,9 @@ it('reports a fine-grained token’s missing permission, and a proxy that requir
 
 it('asks for a licence only if the hub says that the model is gated', async () => {
   const hub = await startTestHub(files);
-  const refused = async (headers: Record<string, string>) =>
-    await download(hub, { fetch: async () => new Response('', { status: 403, headers }) });
+  const refused = async (headers: Record<string, string>, status = 403) =>
+    await download(hub, { fetch: async () => new Response('', { status, headers }) });
+  await expect(refused({}, 401)).rejects.toThrow(failing('hub-forbidden', /^(?!.*licence).*a mirror does not offer/));
   await expect(refused({})).rejects.toThrow(failing('hub-forbidden', /^(?!.*licence).*A mirror may not offer/));
   await expect(refused({ 'x-error-code': 'GatedRepo' })).rejects.toThrow(failing('hub-forbidden', /its licence/));
 });
