@@ -10,6 +10,7 @@ import {
   consentOptions,
   dataOptions,
   descriptionOptions,
+  heldOutOptions,
   privacyOptions,
   protectionOptions,
   registeredOptions,
@@ -45,6 +46,8 @@ const words = toggle(
 );
 
 const allowUnusable = toggle('use a model although its test showed that it is not usable; the audit log records this');
+
+const overwrite = toggle('replace an existing output file once the new one is complete');
 
 const system = { ...trainingOptions.system, otherwise: 'the prompt used in training' };
 const answers = whole(
@@ -85,7 +88,7 @@ export const commandOptions = {
     'Protections (these do not change the training mode):': { ...protectionOptions, ...shieldingOptions },
     'Training:': { ...trainingOptions, ...descriptionOptions, words, answers },
     'Differential privacy:': privacyOptions,
-    'Output:': runFolder,
+    'Output:': { ...runFolder, ...heldOutOptions },
   },
   train: {
     ...trainingRows,
@@ -117,7 +120,7 @@ export const commandOptions = {
       ...descriptionOptions,
     },
     'Differential privacy:': privacyOptions,
-    'Output:': runFolder,
+    'Output:': { ...runFolder, ...heldOutOptions },
   },
   study: {
     'Study:': {
@@ -195,6 +198,7 @@ export const commandOptions = {
       seed: { ...seed, help: 'random seed for a split by ratio; the run’s own file is split as in that run' },
       threads,
     },
+    'Output:': heldOutOptions,
   },
   answer: { 'Model:': { ...trained, allowUnusable, system, maxNewTokens, decoding, weights, arithmetic, threads } },
   generate: { 'Model:': { ...trained, system, weights, threads }, 'Generation:': { ...writingOptions, decoding } },
@@ -242,7 +246,31 @@ export const commandOptions = {
         'with two labels: calibrate the probabilities for this percentage of positive rows; the predicted labels stay the same',
         { otherwise: 'that of training' },
       ),
-      overwrite: toggle('replace an existing output file once the new one is complete'),
+      overwrite,
+    },
+  },
+  redact: {
+    'Model:': {
+      adapter: text('<dir>', 'adapter or run folder whose redaction is applied', {
+        otherwise: 'redact as train does with a plain file',
+      }),
+    },
+    'Input:': {
+      ...sourceOptions,
+      data: { ...sourceOptions.data, isNeeded: true },
+      text: { ...dataOptions.text, isNeeded: true },
+      pair: text('<column>', 'column with a second text, which is redacted too'),
+      id: text('<column>', 'ID column to copy into the output, unredacted'),
+      join: text('<column>', 'column with the file names, in the table of a folder of letters'),
+      person: text('<column>', 'column with the patient ID, which is redacted from the texts', {
+        otherwise: 'recognised by its name',
+      }),
+      ...consentOptions,
+      idKind: dataOptions.idKind,
+    },
+    'Output:': {
+      out: text('<file>', 'output file for the redacted texts: JSON Lines (.jsonl) or CSV', { isNeeded: true }),
+      overwrite,
     },
   },
 } as const;

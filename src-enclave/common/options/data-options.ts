@@ -2,7 +2,7 @@
 // before any data is read.
 
 import type { Chosen } from './option-schemas.ts';
-import type { dataOptions, registeredOptions } from './table.ts';
+import type { dataOptions, heldOutOptions, registeredOptions } from './table.ts';
 import type { z } from 'zod';
 import { complainTo, type PartitionChoice } from './option-values.ts';
 import { taskSchema } from '../schemas/recipe.ts';
@@ -21,6 +21,7 @@ const rowFields = [
   'join',
   'answer',
   'person',
+  'id',
   'consentColumn',
   'consentValues',
   'notConsent',
@@ -32,10 +33,11 @@ const rowFields = [
 
 /** Reports inconsistent data options, such as columns without a file or a file without its required columns. */
 export function checkData(
-  options: DataChoice & { readonly resume?: { readonly kind: string } },
+  options: DataChoice & Chosen<typeof heldOutOptions> & { readonly resume?: { readonly kind: string } },
   context: z.RefinementCtx,
 ): void {
   const complain = complainTo(context);
+  if (options.id !== null && options.predictions === null) complain('id', 'needs --predictions');
   if (options.dataset !== null) {
     if (options.study === null) complain('study', 'is required with --dataset. Specify the project that uses the data');
     for (const field of ['data', ...readingFields, 'task', ...rowFields] as const)

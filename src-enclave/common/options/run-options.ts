@@ -47,6 +47,7 @@ export const evaluateSchema = schemaOf(commandOptions.evaluate).superRefine(chec
 export const generateSchema = schemaOf(commandOptions.generate).superRefine(checkModelOrAdapter);
 export const answerSchema = schemaOf(commandOptions.answer).superRefine(checkModelOrAdapter);
 export const predictSchema = schemaOf(commandOptions.predict).superRefine(checkModelOrAdapter);
+export const redactSchema = schemaOf(commandOptions.redact);
 
 export const weightsSchema = trainSchema.shape.weights;
 export type WeightsChoice = z.output<typeof weightsSchema>;
@@ -133,6 +134,7 @@ export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingO
 export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
 type OnMachine<Chosen> = Readonly<Omit<Chosen, 'threads'>> & ThreadChoice & { readonly storeRoot: string };
 export type GenerateOptions = OnMachine<z.output<typeof generateSchema>>;
+export type RedactOptions = z.output<typeof redactSchema>;
 export type RunOptions = SimulateOptions | TrainOptions | EvaluateOptions;
 
 export type RunSurroundings = {
@@ -244,6 +246,7 @@ export function resolveEvaluateOptions(choices: EvaluateChoices, surroundings: R
   const shared = resolveShared(choices, surroundings);
   if (choices.maxTokens !== null)
     expectCombination({ command: 'train', task: shared.task, model: linearModel, given: ['maxTokens'] });
+  expectCombination({ command: 'train', task: shared.task, predictions: choices.predictions });
   return { ...choices, ...shared };
 }
 

@@ -237,6 +237,14 @@ export const descriptionOptions = {
   ),
 };
 
+export const heldOutOptions = {
+  predictions: text(
+    '<file>',
+    'save each tested row’s ID, fold, true label and probabilities to this new .csv or .jsonl file (docs/guides/own-analysis.md)',
+  ),
+  id: text('<column>', 'ID column of --data to copy into the file of --predictions'),
+};
+
 export const computeOptions = {
   weights: choice(
     '<form>',

@@ -31,6 +31,7 @@ import { isSubset, skippedRows } from './consent/run-rows.ts';
 import { consentAtStart } from './consent/run-consent.ts';
 import { recordSum } from './record-sum.ts';
 import type { ExactSum, SumConflict } from '../../common/schemas/study/exact-sums.ts';
+import type { RowOrigins } from './table/row-origins.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 
 export type AccessRequest = {
@@ -113,6 +114,16 @@ export type OpenDataset = {
    * does nothing for a local run.
    */
   catchUp(): Promise<void>;
+  /**
+   * Returns where the user can find each row, by its position. Only an export of predictions needs this.
+   * @throws Failure not-permitted if the dataset's table could not be exported now; dataset-damaged.
+   */
+  rowOrigins(): Promise<RowOrigins>;
+  /**
+   * Records that the predictions for this many rows are exported. Call it after `begin`, just before the file gets its name.
+   * @throws Failure not-permitted if the table could not be exported now, or if people were withdrawn since the rows were read; disk-full.
+   */
+  logPredictionExport(rows: number, format: string): Promise<void>;
   /** Records the end of the use. It is safe to call even if `begin` was never called. */
   end(how: UseEnd): Promise<void>;
   /**
@@ -132,7 +143,7 @@ const budgetCheckIntervalMs = 10_000;
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 
 /** @param allowsTestRuns True for the app's own runs. A test run then names `testRunStudy` as its study and needs no study record. */
-export function datasetAccess(data: Registry, nowMs: () => number, allowsTestRuns = false): OpenDatasets {
+export function datasetAccess(data: HospitalData, nowMs: () => number, allowsTestRuns = false): OpenDatasets {
   return async (request) => await openDataset(request, data, nowMs, allowsTestRuns && request.study === testRunStudy);
 }
 
@@ -147,7 +158,7 @@ export function findDataset({ datasets }: Pick<Registry, 'datasets'>, name: stri
 
 async function openDataset(
   request: AccessRequest,
-  data: Registry,
+  data: HospitalData,
   nowMs: () => number,
   isTestRun: boolean,
 ): Promise<OpenDataset> {
@@ -240,6 +251,9 @@ async function openDataset(
       if (!hasCode(error, 'EACCES')) throw error;
     });
   };
+  // The table's code is loaded only for an export.
+  const openTable = async () =>
+    new (await import('./table/dataset-table.ts')).DatasetTable(data, dataset, nowMs, version);
   return {
     name: `${dataset}@${version}`,
     card,
@@ -324,6 +338,14 @@ async function openDataset(
     },
     catchUp: async () => {
       if (run !== null) await heard(run);
+    },
+    rowOrigins: async () => await (await import('./table/row-origins.ts')).rowOrigins(await openTable(), card),
+    logPredictionExport: async (rows, format) => {
+      const event = audit('predictions.exported', 'done', expectDefined(run, 'run'));
+      ask();
+      await openTable();
+      if (await hasLostPeople()) throw failureFor('not-permitted', 'datasetChanged', { title: card.title });
+      await log.append({ ...event, ids: { dataset, format }, counts: { rows, version } });
     },
     end: async (how) => {
       if (run === null) return;

@@ -43,6 +43,10 @@ export function cardToLabel(
   return { ...card, toLabel };
 }
 
+/** Returns the random number from 0 to 1 by which rows are ordered for labelling, and in a labelled version. */
+export const lotOf = ({ contentSha256 }: DatasetCard, row: number): number =>
+  createHash('sha256').update(`${contentSha256} ${row}`).digest().readUInt32BE() / 2 ** 32;
+
 /** The approximate number of unlabelled rows that the pool holds in addition to the labelled ones. */
 const unlabelledPoolSize = 5000;
 
@@ -58,7 +62,7 @@ export async function poolOf(registry: Registry, card: DatasetCard, answered: Re
   for await (const stored of registry.datasets.rows(card)) {
     const { row } = stored;
     rows++;
-    const lot = createHash('sha256').update(`${card.contentSha256} ${row}`).digest().readUInt32BE() / 2 ** 32;
+    const lot = lotOf(card, row);
     if (lot < share || answered.has(row)) drawn.push({ lot, row: stored });
   }
   return { rows, pool: drawn.toSorted((a, b) => a.lot - b.lot).map((one) => one.row) };

@@ -56,6 +56,8 @@ export type Example = RowTarget & {
   readonly person?: string;
   /** The row's subgroup, such as a sex or a ward, if the data has a column for it. Results are reported for each subgroup. */
   readonly group?: string;
+  /** The row's cell in the ID column of a plain file, if one was named. */
+  readonly id?: string;
 };
 
 /** Returns a store that moves the texts of a large dataset to the disk. */
@@ -69,6 +71,8 @@ export type DatasetOptions = RowOptions & {
   readonly answer?: string | undefined;
   /** The column that identifies each row's person. Absent if there is none. */
   readonly person?: string | undefined;
+  /** The column that identifies each row in a file of predictions. */
+  readonly id?: string | undefined;
   /** True to join all rows of a person into one example. */
   readonly patientLevel?: boolean | undefined;
   /** Whether a split by ratio keeps all rows of a person in one set. Defaults to true. */
@@ -208,13 +212,14 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
   const numbers = new Map(labels.map((label, number) => [label, number]));
   const store = exampleStore();
   const examples = mapParts(parts, (part) =>
-    part.map(({ row, first, second, outcome, person }) =>
+    part.map(({ row, first, second, outcome, person, id }) =>
       store.keep({
         row,
         first,
         second,
         ...target.numbered(outcome, (label) => expectDefined(numbers.get(label), 'label')),
         ...(person === undefined ? {} : { person }),
+        ...(id === undefined ? {} : { id }),
       }),
     ),
   );
@@ -286,6 +291,7 @@ function chooseColumns(options: DatasetOptions): Columns {
     second: hasPair(task) ? needs(pair, 'pair') : null,
     outcome: role === undefined ? text : needs(options[role], role),
     person: person ?? null,
+    id: options.id,
   };
 }
 

@@ -31,7 +31,7 @@ import { maskingFor } from '../../common/schemas/tasks/fields/form.ts';
 
 export type RowTexts = { readonly row: number; readonly first: string; readonly second: string | null };
 /** A row before its labels are numbered. `person` identifies whose row it is, if the source says so. */
-export type Raw = RowTexts & { readonly outcome: string; readonly person?: string };
+export type Raw = RowTexts & { readonly outcome: string; readonly person?: string; readonly id?: string };
 /** A row before its redaction, with the identifiers in its other cells. */
 type Unredacted = Raw & { readonly own?: readonly OwnIdentifier[] };
 /** The column names as the user gave them. */
@@ -40,6 +40,7 @@ export type Columns = {
   readonly second: string | null;
   readonly outcome: string;
   readonly person: string | null;
+  readonly id?: string | undefined;
 };
 
 export type Watching = Pick<ReadControls, 'signal' | 'onProgress'>;
@@ -222,7 +223,9 @@ async function* rawsOf(
   notes: DataNote[],
   check?: PlausibilityCheck,
 ): AsyncGenerator<Unredacted, void, void> {
-  const asked = [columns.first, columns.second, columns.outcome, columns.person].filter((name) => name !== null);
+  const asked = [columns.first, columns.second, columns.outcome, columns.person, columns.id].filter(
+    (name) => typeof name === 'string',
+  );
   const learned = [columns.first, columns.second, columns.outcome].filter((name) => name !== null);
   const columnOf = new ColumnFinder(basename(path), asked);
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
@@ -249,6 +252,7 @@ async function* rawsOf(
     const field = (name: string): string => fields.get(columnOf.find(name, fields)) ?? '';
     const outcome = field(columns.outcome);
     const person = columns.person === null ? '' : field(columns.person).trim();
+    const id = columns.id === undefined ? {} : { id: field(columns.id) };
     if (columnOf.hasSearchedLong) await columnOf.end();
     const raw = {
       row,
@@ -256,6 +260,7 @@ async function* rawsOf(
       second: columns.second === null ? null : field(columns.second),
       outcome: outcomes.of(outcome, field(columns.first), record),
       ...(person === '' ? {} : { person }),
+      ...id,
     };
     yield record.identifiers
       ? {

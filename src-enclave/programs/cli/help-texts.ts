@@ -22,8 +22,9 @@ export const commonFlags = {
   ),
   train: flags('data task text pair label person meanings model adapter epochs batch epsilon out resume'),
   compare: flags('methods estimate data task text label dataset study model hospitals out resume'),
-  evaluate: flags('data task text pair label split dataset study adapter model part json'),
+  evaluate: flags('data task text pair label split dataset study adapter model part predictions json'),
   predict: flags('adapter model data sheet text pair id label out language resume overwrite'),
+  redact: flags('adapter data sheet text pair id out overwrite'),
   study: flags(
     'title office purpose hospitals task labels meanings model together epsilon simulated unattested server policy',
   ),
@@ -93,6 +94,10 @@ export const trainExamples: Examples = [
 export const evaluateExamples: Examples = [
   ['evaluate --adapter runs/iid/adapter', 'evaluate on the test set of the matching built-in sample'],
   ['evaluate --adapter runs/mine --data gold.csv', 'evaluate on every row of a new file that has the run’s columns'],
+  [
+    'evaluate --adapter runs/mine --data gold.csv --id letter_id --predictions gold-rows.csv',
+    'also save each row’s true label and probabilities',
+  ],
   [
     'evaluate --model ./published --data gold.csv --task classification --text note --label ward',
     'evaluate a published classifier',
@@ -326,5 +331,12 @@ export const predictExamples: Examples = [
   [
     'predict --adapter runs/mine --data letters/ --text text --id file --out answers.xlsx --resume',
     'resume an interrupted prediction on a folder of letters',
+  ],
+];
+
+export const redactExamples: Examples = [
+  [
+    'redact --adapter runs/mine --data new.xlsx --text Letter --id "Letter ID" --out redacted.jsonl',
+    'redact the letters as the adapter’s training texts were',
   ],
 ];

@@ -28,6 +28,7 @@ import {
   generateFlags,
   answerFlags,
   predictFlags,
+  redactFlags,
 } from './flags.ts';
 import {
   acceleratorExamples,
@@ -49,6 +50,7 @@ import {
   trainExamples,
   verifyExamples,
   predictExamples,
+  redactExamples,
 } from './help-texts.ts';
 import type { ModelAction } from './train/model-commands.ts';
 import { dataCommands } from './data/data-program.ts';
@@ -286,6 +288,17 @@ const commands: readonly TopCommand[] = [
     flags: exportFlags,
     examples: exportExamples,
     run: async (asked, adapter) => await (await import('./train/export-command.ts')).runExport(adapter ?? null, asked),
+  },
+  {
+    name: 'redact',
+    role: 'using',
+    summary: 'redact a file’s texts as training does',
+    description:
+      'Saves the texts of a file with their identifiers redacted as in training, for example as input for an exported model.',
+    flags: redactFlags,
+    commonFlags: commonFlags.redact,
+    examples: redactExamples,
+    run: async (asked) => await (await import('./train/redact-command.ts')).runRedact(asked),
   },
   {
     name: 'model',

@@ -19,6 +19,7 @@ import { openSession } from '../../ml/training/activations/activation-cache.ts';
 import { fingerprintTexts } from '../../ml/training/batching/encode.ts';
 import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
+import { HeldOutFile } from './evaluation/held-out-file.ts';
 import { textsToAnswer } from './evaluation/score-generation.ts';
 import { formNotes } from './fields/form-notes.ts';
 import { planToKeep } from './plan/chosen-options.ts';
@@ -90,6 +91,7 @@ async function runStages(
   const { test } = dataset.examples;
   const toAnswer = await textsToAnswer(dataset, test, { checkpoint, definition }, reading, options.answers);
   const inputsSha256 = await fingerprintOf(encoded, controls.signal);
+  const heldOutFile = await HeldOutFile.plan(options.predictions, data, texts);
   const executor = await openExecutor(computing);
   const session = await startSession(request, encoded, model, executor);
   return {
@@ -118,6 +120,7 @@ async function runStages(
     sampleConsent: dataset.sampleConsent,
     leakage: encoded.leakage,
     registered: data.registered,
+    heldOutFile,
     dataNotes: [
       ...data.notes,
       patientLevelSuggestion(dataset),

@@ -4,6 +4,7 @@
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { privacySummaryOf, type PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { Metrics, RunEvent, RunResult, Task } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
@@ -232,6 +233,7 @@ export class RunContext {
 
   async finishedResult(): Promise<RunResult | null> {
     if (!this.state.isFinished) return null;
+    if (this.options.given.includes('predictions')) throw failureFor('option-invalid', 'finishedRunSavesNothing');
     const last = (await this.folder.events()).at(-1);
     // The folder may have been moved since the run finished.
     return last?.kind === 'result' ? { ...last, out: this.folder.path } : null;

@@ -76,6 +76,7 @@ type FileChoices = Pick<
       | 'keepIdentifiers'
       | 'mostRows'
       | 'person'
+      | 'id'
       | 'patientLevel'
       | 'keepsPeople'
       | 'splitsByHash'
@@ -254,6 +255,7 @@ export async function loadChosenData(
     label: choices.label ?? undefined,
     answer: choices.answer ?? undefined,
     person: choices.person ?? undefined,
+    id: choices.id ?? undefined,
     patientLevel: choices.patientLevel,
     keepsPeople: choices.keepsPeople ?? true,
     splitsByHash: choices.splitsByHash,

@@ -163,11 +163,11 @@ export async function* train(
     const finished = await context.finishedResult();
     if (finished) return yield finished;
     const trained = yield* learn(context, options);
-    const { evaluation: tested } = await context.test(trained);
-    const evaluation =
+    const { evaluation: tested, ...predicted } = await context.test(trained);
+    const { rows, ...evaluation } =
       context.state.folds.length > 0
         ? crossValidated(context, tested.metrics.fineTuning, tested.metrics.discardedAdapter)
-        : tested;
+        : { ...tested, rows: { ...predicted, texts: prepared.texts.test } };
     yield* context.emit({
       kind: 'evaluation',
       setting: 'train',
@@ -176,6 +176,7 @@ export async function* train(
       split: 'test',
       ...evaluation,
     });
+    if (prepared.heldOutFile) yield* prepared.heldOutFile.save(rows);
     const checkpoint = trained.isTuned ? context.state.earlyStopping.kept : null;
     yield* context.finish(trained, { test: evaluation.metrics, ...(checkpoint && { checkpoint }) });
   } finally {

@@ -242,6 +242,11 @@ export async function* simulate(
       if (options.local) yield* localOnlyBaselines(context, options, await simulation.sharedAnswers(trained));
       if (options.compare) yield* centralisedBaseline(context, options);
     }
+    if (prepared.heldOutFile) {
+      // The predictions are not journalled, so they are computed again.
+      const predicted = await context.judge(trained, 'test', Infinity, context.state.decision);
+      yield* prepared.heldOutFile.save({ ...predicted, texts: prepared.texts.test });
+    }
     const { federated, localOnly, centralised } = context.state.results;
     yield* context.finish(trained, {
       federated: expectDefined(federated, 'federated metrics'),

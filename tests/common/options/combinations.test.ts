@@ -67,6 +67,7 @@ const examples = (command: Command): Partial<Record<Setting, string>> => ({
   targetSensitivity: '--target-sensitivity 90',
   batch: '--batch 8',
   folds: '--folds 3',
+  predictions: '--predictions rows.csv',
   patience: '--patience 1',
   faults: '--faults cut',
 });

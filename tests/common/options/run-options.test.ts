@@ -41,6 +41,8 @@ describe('defaults', () => {
     expect(simulate({})).toEqual({
       command: 'simulate',
       demo: false,
+      predictions: null,
+      id: null,
       decoding: 'auto',
       question: null,
       secureAggregation: true,

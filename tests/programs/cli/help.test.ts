@@ -13,6 +13,7 @@ import {
   verifyFlags,
   generateFlags,
   predictFlags,
+  redactFlags,
 } from '../../../src-enclave/programs/cli/flags.ts';
 import { commonFlags } from '../../../src-enclave/programs/cli/help-texts.ts';
 import {
@@ -42,6 +43,7 @@ describe('help', () => {
     ['evaluate', evaluateFlags],
     ['generate', generateFlags],
     ['predict', predictFlags],
+    ['redact', redactFlags],
     ['model add', modelAddFlags],
     ['verify', verifyFlags],
   ])('of %s lists its flags', async (command, groups) => {

@@ -102,6 +102,11 @@ export const adapterFailures = {
   profileDamaged:
     '{{file}} in {{folder}} ist beschädigt. Exportieren Sie den Adapter erneut, oder löschen Sie diese Datei.',
   predictionsPathInvalid: '{{path}} ist kein gültiger Dateipfad. Geben Sie einen Dateinamen für die Vorhersagen an.',
+  programFormatNeeded: 'Der Name {{path}} muss auf .csv oder .jsonl enden.',
+  finishedRunSavesNothing:
+    'Der Lauf ist schon abgeschlossen und speichert deshalb keine Vorhersagen. Starten Sie einen neuen Lauf.',
+  adapterNotRedacted:
+    '{{path}} enthält keinen Adapter, der mit geschwärzten Texten trainiert wurde. Wählen Sie einen anderen Adapter.',
   predictionsExist: '{{path}} ist schon vorhanden. Wählen Sie einen anderen Dateinamen.',
   predictionsInterrupted:
     'Eine frühere Vorhersage für {{path}} wurde unterbrochen. Wählen Sie einen anderen Dateinamen.',

@@ -13,6 +13,8 @@ export const combinations = {
     'Eine Studie kann das Formular eines Laufs nicht übernehmen. Geben Sie stattdessen das Schema des Formulars an.',
   noHead: 'Ein generatives Modell hat keinen Klassifikationskopf, der trainiert werden könnte.',
   foldsNeedHead: 'Kreuzvalidierung ist nur für Aufgaben implementiert, die ganze Texte klassifizieren.',
+  predictionsNeedLabels:
+    'Nur eine Aufgabe, die ganze Texte klassifiziert, hat eine Wahrscheinlichkeit für jede Zeile und jedes Label.',
   patientTask: 'Labels auf Patientenebene sind nur für Klassifikation und Multi-Label-Klassifikation implementiert.',
   questionNeedsLabels: 'Eine Frage kann nur bei einer Aufgabe gestellt werden, die ganzen Texten Labels zuordnet.',
   adjustedNeedsLabel:

@@ -121,6 +121,13 @@ export const adapterFailures = {
   inRow: 'Row {{row}}: {{problem}}',
   profileDamaged: '{{file}} in {{folder}} is damaged. Export the adapter again, or delete that file.',
   predictionsPathInvalid: '{{path}} is not a valid file path. Specify a file name for the predictions.',
+  programFormatNeeded: 'The name {{path}} must end in .csv or .jsonl.',
+  finishedRunSavesNothing: 'The run has already finished, so it saves no predictions. Start a new run.',
+  finishedRunSavesNothing_terminal:
+    'The run has already finished, so it saves no predictions. For those of its test set, pass --predictions to cloister evaluate with the run’s data.',
+  adapterNotRedacted: '{{path}} holds no adapter that was trained on redacted texts. Choose another adapter.',
+  adapterNotRedacted_terminal:
+    '{{path}} holds no adapter that was trained on redacted texts. Check the path, or omit --adapter for the default redaction.',
   predictionsExist: '{{path}} already exists. Choose another file name.',
   predictionsExist_terminal: '{{path}} already exists. Choose another file name, or replace the file with --overwrite.',
   predictionsInterrupted: 'An earlier prediction for {{path}} was interrupted. Choose another file name.',

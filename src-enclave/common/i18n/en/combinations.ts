@@ -11,6 +11,7 @@ export const combinations = {
   formFromSchema: 'A study cannot copy the form of a run. Give it the form’s schema instead.',
   noHead: 'A generative model has no classification head to train.',
   foldsNeedHead: 'Cross-validation is implemented only for tasks that classify whole texts.',
+  predictionsNeedLabels: 'Only a task that classifies whole texts has a probability for each row and label.',
   patientTask: 'Patient-level labels are implemented only for classification and multi-label classification.',
   questionNeedsLabels: 'A question can be asked only in a task that labels whole texts.',
   adjustedNeedsLabel: 'Losses can be adjusted to the label distribution only if each row has one label.',

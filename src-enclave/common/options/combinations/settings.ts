@@ -48,6 +48,7 @@ type Values = {
   like: string;
   batch: number;
   folds: number;
+  predictions: string;
   patience: number;
   faults: readonly unknown[];
   /** The names of the options that the user gave. */
@@ -192,6 +193,7 @@ const definitions = {
   like: flag('--like', ({ like }) => like),
   batch: flag('--batch', ({ batch }) => batch),
   folds: flag('--folds', ({ folds }) => folds),
+  predictions: flag('--predictions', ({ predictions }) => predictions),
   patience: flag('--patience', ({ patience }) => patience),
   faults: flag('--faults', ({ faults }) => faults?.length),
 } satisfies Record<string, Definition>;

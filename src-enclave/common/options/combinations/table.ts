@@ -34,6 +34,7 @@ export const rules: readonly Rule[] = [
   notImplemented('formFromSchema', ['like'], ['fields']),
   inherent('noHead', [...taskNames.filter(isGenerative), 'generativeExtractor'], ['head']),
   notImplemented('foldsNeedHead', tasksWithout('folds'), ['folds']),
+  inherent('predictionsNeedLabels', tasksWithout('folds'), ['predictions']),
   notImplemented(
     'patientTask',
     taskNames.filter((task) => !classifiesOneText(task)),

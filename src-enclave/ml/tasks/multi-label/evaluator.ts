@@ -59,6 +59,7 @@ export const multiLabelEvaluator = (labels: readonly string[]): Evaluator => ({
       auroc: areas.length === 0 ? null : meanOf(areas),
       ...unreadOf(texts),
     };
-    return { metrics, confusion: null, logits, probabilities: rows.map((row) => row.probabilities), said };
+    const [probabilities, labelSets] = [rows.map((row) => row.probabilities), rows.map((row) => row.given)];
+    return { metrics, confusion: null, logits, probabilities, said, labelSets };
   },
 });

@@ -31,6 +31,8 @@ export type Judgement = Evaluation & {
   readonly logits: readonly ArrayLike<number>[];
   readonly probabilities: readonly Float64Array[];
   readonly said: readonly Prediction[];
+  /** Each text's predicted labels. Present in a multi-label task, where `said` only counts them. */
+  readonly labelSets?: readonly ReadonlySet<number>[] | undefined;
   /** Each text's loss. Present if the metrics have a perplexity. */
   readonly losses?: readonly TextLoss[] | undefined;
 };

@@ -1,21 +1,21 @@
 // Implements `cloister dataset export`, which writes the same table as the app's export.
 
-import { mkdir, mkdtemp, rm, rmdir } from 'node:fs/promises';
-import { basename, dirname, extname, join } from 'node:path';
-import { asFailure, Failure } from '../../../common/base/failure.ts';
-import { rename } from '../../../common/base/rename.ts';
+import { extname } from 'node:path';
+import { Failure } from '../../../common/base/failure.ts';
 import { tableFormats } from '../../../common/schemas/results/predictions.ts';
 import { resultLanguages } from '../../../common/i18n/result-numbers.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import { DatasetTable } from '../../../data/registry/table/dataset-table.ts';
 import { formatCount } from '../../../reports/format.ts';
-import { expectFreePlace, unfinishedFolder } from '../../../workflows/runs/predict/unfinished-table.ts';
+import { expectFreePlace } from '../../../workflows/runs/predict/unfinished-table.ts';
+import { saveWholeTable } from '../../../workflows/runs/predict/whole-table.ts';
 import { exportTable } from '../../../workflows/runs/table/export-table.ts';
 import { pendingThreshold, scorableModel } from '../../../workflows/runs/table/table-models.ts';
 import { exitCodes, type ExitCode } from '../exit-codes.ts';
 import type { GivenFlags, Invocation } from '../invocation.ts';
 import { withHospital } from '../open-hospital.ts';
 import { optionalText, requiredText } from '../read-flags.ts';
+import { placesForTable } from '../train/output-file.ts';
 
 function requestOf(given: GivenFlags, out: string): Parameters<typeof exportTable>[1] {
   const format = tableFormats.find((one) => `.${one}` === extname(out).toLowerCase());
@@ -49,35 +49,25 @@ export async function runTableCommand(name: string, asked: Invocation): Promise<
   const request = requestOf(given, out);
   const place = { path: out, resumes: true, overwrites: given['overwrite'] === true };
   expectFreePlace(place);
-  const folder = unfinishedFolder(out);
-  await context.confine?.({ named: { ...given, out: null }, own: [folder], writableFolders: [dirname(out)] });
-  let working: string | null = null;
-  try {
-    await mkdir(folder, { recursive: true, mode: 0o700 });
-    const own = (working = await mkdtemp(join(folder, 'table-')));
-    const { file, ...result } = await withHospital(
-      asked,
-      {},
-      async (data) => await exportTable(await currentTable(data, dataset, version, asked), request, own),
-    );
-    expectFreePlace(place);
-    await rename(file, out);
-    const { rows, toReview, withheld, notes } = result;
-    print({ dataset, out, ...result }, [
-      `Rows saved to ${out}: ${formatCount(rows)}. The file is patient data and is not encrypted.`,
-      ...(toReview === 0 ? [] : [`Rows of the dataset that still need review: ${formatCount(toReview)}.`]),
-      ...(request.format === 'redcap' ? ['Predictions that need review, and those of a test run, are left out.'] : []),
-      ...(withheld.length === 0
-        ? []
-        : [`Left out until the dataset is signed and has a permission in force: ${withheld.join(', ')}.`]),
-      ...notes.map(({ message }) => `warning: ${message}`),
-    ]);
-    return exitCodes.ok;
-  } catch (error) {
-    throw asFailure(error, `writing ${basename(out)}`, 'try again');
-  } finally {
-    if (working !== null) await rm(working, { recursive: true, force: true });
-    // The folder stays if it holds an interrupted prediction for the same file.
-    await rmdir(folder).catch(() => {});
-  }
+  await context.confine?.({ named: { ...given, out: null }, ...placesForTable(out) });
+  const result = await saveWholeTable(
+    place,
+    async (working) =>
+      await withHospital(
+        asked,
+        {},
+        async (data) => await exportTable(await currentTable(data, dataset, version, asked), request, working),
+      ),
+  );
+  const { rows, toReview, withheld, notes } = result;
+  print({ dataset, out, ...result }, [
+    `Rows saved to ${out}: ${formatCount(rows)}. The file is patient data and is not encrypted.`,
+    ...(toReview === 0 ? [] : [`Rows of the dataset that still need review: ${formatCount(toReview)}.`]),
+    ...(request.format === 'redcap' ? ['Predictions that need review, and those of a test run, are left out.'] : []),
+    ...(withheld.length === 0
+      ? []
+      : [`Left out until the dataset is signed and has a permission in force: ${withheld.join(', ')}.`]),
+    ...notes.map(({ message }) => `warning: ${message}`),
+  ]);
+  return exitCodes.ok;
 }

@@ -3,6 +3,7 @@
 import { clinicalModel } from '../../../common/options/built-in-models.ts';
 import type { GivenFlags } from '../invocation.ts';
 import { optionalText } from '../read-flags.ts';
+import type { WithDatasets } from './run-datasets.ts';
 
 /** @throws Failure adapter-invalid, adapter-mismatch, model-missing. */
 export async function withEarlierFlags(given: GivenFlags, storeRoot: string): Promise<GivenFlags> {
@@ -19,10 +20,12 @@ export async function withEarlierFlags(given: GivenFlags, storeRoot: string): Pr
 }
 
 /** A file is read for the adapter's task, and with the columns of its run. @throws Failure adapter-invalid. */
-export async function withTrainedDataFlags(given: GivenFlags): Promise<GivenFlags> {
+export async function withTrainedDataFlags(given: GivenFlags, store: WithDatasets['store']): Promise<GivenFlags> {
   const adapter = optionalText(given, 'adapter');
   if (adapter === null || given['data'] === undefined) return given;
   const { trainedDataFlags } = await import('../../../workflows/runs/evaluation/run-split.ts');
-  const trained = await trainedDataFlags(adapter);
+  const trained = await trainedDataFlags(adapter, given, async (dataset) =>
+    (await import('../../../data/registry/dataset-access.ts')).findDataset(await store(), dataset),
+  );
   return (given['task'] ?? trained['task']) === trained['task'] ? { ...trained, ...given } : given;
 }

@@ -1,8 +1,7 @@
 // Implements `cloister predict`, which writes a table with an adapter's prediction for each row of a file.
 
 import { predictSchema } from '../../../common/options/run-options.ts';
-import { existsSync, realpathSync } from 'node:fs';
-import { basename, dirname, extname, join, resolve, sep } from 'node:path';
+import { basename, extname } from 'node:path';
 import { Failure, isAbort } from '../../../common/base/failure.ts';
 import { keepHeapFlat } from '../../../common/base/source-program.ts';
 import { sayPredicted } from '../../../common/i18n/prediction-messages.ts';
@@ -19,6 +18,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { watchInterrupts } from '../interrupts.ts';
 import { dataFolders } from '../../../common/base/data-root.ts';
 import { logOverrides } from '../../../workflows/runs/log-overrides.ts';
+import { expectOutputOutsideData, placesForTable } from './output-file.ts';
 import { parseOnMachine } from './parse-options.ts';
 import { createReadingLine } from './reading-line.ts';
 import { reportError } from '../report-error.ts';
@@ -27,18 +27,6 @@ import { patientOptions } from '../../../workflows/runs/fields/patient-table.ts'
 import { projectForm } from '../../../workflows/runs/fields/redcap-file.ts';
 import { atPrevalence } from '../../../ml/tasks/single-label/prevalence.ts';
 import { expectUsable } from '../../../ml/model/adapters/unusable-mark.ts';
-
-const real = (path: string): string =>
-  existsSync(path) || dirname(path) === path ? realpathSync(path) : join(real(dirname(path)), basename(path));
-
-/** @throws Failure option-invalid if the output path is the input data or lies inside it. */
-function expectOutputOutsideData(data: string, out: string): void {
-  if (`${real(resolve(out))}${sep}`.startsWith(`${real(resolve(data))}${sep}`))
-    throw new Failure(
-      'option-invalid',
-      '--out must not be the input file or be inside the input folder. Choose another path.',
-    );
-}
 
 /** @throws Failure option-invalid if the name promises a format that is not written. */
 function formatOf(out: string): OutputFormat {
@@ -87,11 +75,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
   if (!options.allowUnusable) expectUsable(options.adapter);
   await logOverrides(dataFolders(context.dataRoot).ledger, given);
   keepHeapFlat();
-  await context.confine?.({
-    named: { ...options, out: null },
-    own: [unfinishedFolder(out)],
-    writableFolders: [dirname(out)],
-  });
+  await context.confine?.({ named: { ...options, out: null }, ...placesForTable(out) });
   // An adapter has its own form, so a schema only says how REDCap stores its fields.
   const dictionary = options.redcap && options.adapter !== null ? options.schema : null;
   const choice = dictionary === null ? options : { ...options, schema: null };

@@ -1,5 +1,7 @@
 // Implements `cloister simulate`, `train` and `evaluate`. It is loaded only when one of them runs.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { Failure } from '../../../common/base/failure.ts';
 import type {
   EvaluateOptions,
@@ -39,14 +41,12 @@ const runCommand =
     return await withDatasets(asked, async ({ flags, machine, open, store }) => {
       if (command === 'evaluate' && namesSealedModel(asked)) await store();
       const all = await (command === 'evaluate'
-        ? withTrainedDataFlags(flags)
+        ? withTrainedDataFlags(flags, store)
         : withEarlierFlags(flags, context.storeRoot));
       const chosen = await parsed(all, context, () => parse(all, machine));
       const descent = await descentOfRun(chosen, asked, store);
-      await context.confine?.({
-        ...(await placesOf(chosen, asked.given)),
-        ...(command !== 'evaluate' && gpuPlaces(chosen)),
-      });
+      const places = await placesOf(chosen, asked.given);
+      await context.confine?.({ ...places, ...(command !== 'evaluate' && gpuPlaces(chosen)) });
       const out = descent && (await folderOfNewRun(command, chosen));
       const options = out === null ? chosen : { ...chosen, out };
       return await runToEnd(
@@ -97,15 +97,32 @@ async function folderOfNewRun(command: string, options: RunOptions): Promise<str
 /**
  * Returns the paths that the confined run needs. A resumed run needs those of its original options; if these cannot be read, the run itself
  * reports the error.
+ * @throws Failure option-invalid, run-exists if the file of `--predictions` cannot be written.
  */
 async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPlaces> {
-  if (!('resume' in given)) return { named: [given, flags] };
+  if (!('resume' in given)) return await withPredictionsFile({ named: [given, flags] }, given, given.adapter);
   const { runsFolder } = await import('../../../workflows/runs/folder/run-names.ts');
   const { chosenOptions } = await import('../../../workflows/runs/plan/chosen-options.ts');
   const chosen = given.resume.kind === 'no' ? null : await chosenOptions(given).catch(() => null);
   const options = chosen?.options ?? given;
   const folder = chosen?.resumed ?? (given.resume.kind === 'folder' ? given.resume.path : given.out) ?? runsFolder;
-  return { named: [options, flags], own: [folder], accelerators: options.accelerator };
+  const places = { named: [options, flags], own: [folder], accelerators: options.accelerator };
+  // A finished run has saved its predictions, and only shows its result again.
+  const isSaved = given.predictions === null && existsSync(join(folder, 'report.html'));
+  return isSaved ? places : await withPredictionsFile(places, options, chosen?.resumed ?? given.out);
+}
+
+/** Adds the places for the file of `--predictions`, which is checked now so that no run fails at its end. */
+async function withPredictionsFile(
+  places: CommandPlaces,
+  { predictions, data }: RunOptions,
+  run: string | null,
+): Promise<CommandPlaces> {
+  if (predictions === null) return places;
+  const { expectPredictionsPath, placesForTable } = await import('./output-file.ts');
+  expectPredictionsPath(predictions, data, run);
+  const { own, writableFolders } = placesForTable(predictions);
+  return { ...places, own: [...(places.own ?? []), ...own], writableFolders };
 }
 
 /** Asks the confinement to time the GPU first, if a training with these options may use it. */

@@ -18,6 +18,7 @@ import { fewCasesWarnings } from '../plan/run-warnings.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { keptFacts, type FineTuning } from '../../../common/schemas/results/kept-model.ts';
 import { linearComparison } from './linear-comparison.ts';
+import type { TestedRows } from './held-out-file.ts';
 import { leakageMetrics } from './leakage-result.ts';
 import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { kindOf } from '../../../ml/tasks/index.ts';
@@ -154,7 +155,7 @@ export function crossValidated(
   { prepared, state }: RunContext,
   fineTuning: FineTuning | undefined,
   discardedAdapter?: Evaluation['metrics']['discardedAdapter'],
-): Evaluation {
+): Evaluation & { readonly rows: TestedRows } {
   const [{ labels, evaluator }, { decision }] = [prepared, state];
   const assigned = assignFolds(prepared);
   const folds = splitIntoFolds(assigned);
@@ -196,5 +197,6 @@ export function crossValidated(
   return {
     metrics: { ...metrics, ...compared, ...leaked, ...(discardedAdapter && { discardedAdapter }), folds: folds.length },
     confusion: judgement.confusion,
+    rows: { ...judgement, texts: test, folds: folds.flatMap((fold, number) => fold.test.map(() => number + 1)) },
   };
 }

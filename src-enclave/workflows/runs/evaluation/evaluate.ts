@@ -30,6 +30,7 @@ import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { isTokenHead, classesOf } from '../../../ml/model/model-definition.ts';
 import { evaluatorOf, studyEvaluatorOf } from '../../../ml/tasks/index.ts';
 import { leakageOf, noLeakedRows } from '../../../data/rows/leakage/dataset-leakage.ts';
+import { HeldOutFile } from './held-out-file.ts';
 import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
@@ -144,6 +145,11 @@ export async function* evaluate(
   const wanted = { ...dataset, examples: { train: [], validation: [], test: examples } };
   const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
   const { texts, truncated } = encoded.test;
+  const heldOutFile = await HeldOutFile.plan(
+    options.predictions,
+    { dataset: wanted, registered },
+    { train: [], validation: [], test: texts },
+  );
   for (const warning of warnings) yield { kind: 'warning', ...warning };
   const leakage = isRunSplit ? await leakageOf(chosen, signal) : null;
   const leaked = (part === 'validation' ? leakage?.inValidation() : leakage?.inTest()) ?? noLeakedRows;
@@ -197,6 +203,7 @@ export async function* evaluate(
           ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal);
     const metrics = { ...evaluation.metrics, ...written, ...leakageMetrics(leaked, evaluation, texts) };
     const split = part === 'validation' ? 'validation' : 'test';
+    if (heldOutFile) yield* heldOutFile.save({ ...evaluation, texts });
     hasResult = true;
     yield { kind: 'evaluation', setting: 'train', hospital: null, round: null, split, metrics, confusion };
     yield {

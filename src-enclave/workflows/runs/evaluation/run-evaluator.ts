@@ -24,7 +24,7 @@ import { leakageMetrics } from './leakage-result.ts';
 export type Split = 'validation' | 'test';
 
 /** An evaluation together with the prediction for each row. */
-export type EvaluatedRows = Pick<Judgement, 'said' | 'probabilities' | 'losses'> & {
+export type EvaluatedRows = Pick<Judgement, 'said' | 'labelSets' | 'probabilities' | 'losses'> & {
   readonly evaluation: Evaluation;
   /** The results of the adapter, if it was discarded for the linear stage. */
   readonly discarded?: Judgement | undefined;
@@ -74,8 +74,8 @@ export class RunEvaluator {
 
   /** Evaluates on a split, or on at most `limit` evenly spaced rows of it. */
   async judge(trained: Trained, split: Split, limit: number, decision: Decision | null): Promise<EvaluatedRows> {
-    const { metrics, confusion, said, probabilities, losses } = await this.#judgement(trained, split, limit, decision);
-    return { evaluation: { metrics: withoutDetails(metrics), confusion }, said, probabilities, losses };
+    const { metrics, confusion, logits: _logits, ...byRow } = await this.#judgement(trained, split, limit, decision);
+    return { evaluation: { metrics: withoutDetails(metrics), confusion }, ...byRow };
   }
 
   async #testDiscarded(trained: Trained): Promise<Judgement | undefined> {
@@ -99,8 +99,8 @@ export class RunEvaluator {
     };
     const leaked = leakageMetrics(this.#prepared.leakage.inTest(), own, texts.test);
     const judgement = { ...own, metrics: { ...own.metrics, ...compared, ...ofDiscarded, ...leaked } };
-    const { confusion, said, probabilities, losses } = judgement;
-    const byRow = { said, probabilities, losses, discarded };
+    const { confusion, said, labelSets, probabilities, losses } = judgement;
+    const byRow = { said, labelSets, probabilities, losses, discarded };
     if (plan.privacy !== undefined)
       return { evaluation: { metrics: withholdBaseline(judgement.metrics), confusion }, ...byRow };
     const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };

@@ -11,6 +11,7 @@ import { readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import type { EvaluateOptions } from '../../../common/options/run-options.ts';
 import { consentOptions } from '../../../common/options/table.ts';
+import type { ColumnUse, DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
@@ -22,6 +23,7 @@ import type { ChosenData } from '../run-data.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 type Run = { readonly data: RunPlan['data']; readonly saved: Values };
+type Open = (options: EvaluateOptions) => Promise<ChosenData>;
 
 type SplitData = ChosenData & {
   /** The rows to evaluate. */
@@ -34,6 +36,8 @@ type SplitData = ChosenData & {
 const splitOptions = ['split', 'seed', 'person', 'keepsPeople', 'mostRows', 'hiddenRows', 'readerVersion'];
 /** These decide which patients a file has. */
 const patientOptions = ['hasFileDefaults', 'withoutPerson', 'idKind', ...Object.keys(consentOptions)];
+/** These say what the cells of the run's label column mean. */
+const labelOptions = ['labelValues', 'ignoreCase', 'emptyMeansNone'];
 
 const warnings = {
   'split-differs':
@@ -61,20 +65,37 @@ async function runOf(adapter: string): Promise<Run> {
   return { data, saved: await readRunOptions(folder, command) };
 }
 
-/** Returns the adapter's task and, if it is in a run's folder, that run's columns, as command-line flags. @throws Failure adapter-invalid. */
-export async function trainedDataFlags(adapter: string): Promise<Values> {
+/** Returns the columns that a dataset was imported from, by the names of their flags. */
+function importedColumns({ columns }: DatasetCard): Values {
+  const named = (use: ColumnUse): string | undefined =>
+    columns.flatMap((column) => (column.use === use ? column.name : [])).join(',') || undefined;
+  return { text: named('text'), pair: named('pair'), label: named('answer'), answer: named('answer') };
+}
+
+/**
+ * Returns the adapter's task and, if it is in a run's folder, that run's columns, as command-line flags.
+ * @param cardOf Returns the card of a registered dataset. It is called only if a column is not among the `given` flags.
+ * @throws Failure adapter-invalid.
+ */
+export async function trainedDataFlags(
+  adapter: string,
+  given: Values,
+  cardOf: (dataset: string) => Promise<DatasetCard>,
+): Promise<Values> {
   const task = readSidecar(adapterFolder(adapter))?.task;
   if (task === undefined) return {};
   const [{ columns, usualColumns = {} }, run] = [specOf(task), await orNull(runOf(adapter))];
-  const needed = columns.filter((name) => !(name in usualColumns) && typeof run?.saved[name] === 'string');
-  return { task, ...Object.fromEntries(needed.map((name) => [name, run?.saved[name]])) };
+  const needed = columns.filter((name) => !(name in usualColumns) && given[name] === undefined);
+  const dataset = run?.saved['dataset'];
+  const card = needed.length > 0 && typeof dataset === 'string' ? await orNull(cardOf(dataset)) : null;
+  const known = card === null ? run?.saved : importedColumns(card);
+  const found = needed.filter((name) => typeof known?.[name] === 'string');
+  return { task, ...Object.fromEntries(found.map((name) => [name, known?.[name]])) };
 }
 
-/** Returns the options with those of the run's split, unless the user gave others. */
-function withSplitOf({ saved }: Run, options: EvaluateOptions): EvaluateOptions {
-  const adopted = Object.entries(saved).filter(
-    ([name]) => [...splitOptions, ...patientOptions].includes(name) && !options.given.includes(name),
-  );
+/** Returns the options with the run's values for `names`, unless the user gave others. */
+function adopting({ saved }: Run, names: readonly string[], options: EvaluateOptions): EvaluateOptions {
+  const adopted = Object.entries(saved).filter(([name]) => names.includes(name) && !options.given.includes(name));
   return { ...options, ...Object.fromEntries(adopted) };
 }
 
@@ -91,21 +112,35 @@ async function isFileOf({ data, saved }: Run, { data: path, sheet }: EvaluateOpt
   return data.sha256 === (await sha256OfSource(path).catch(() => null));
 }
 
+/** Opens a new file with the run's patient column, which the intervals need. A file that lacks the column is opened without it. */
+async function openByPatient(run: Run, options: EvaluateOptions, open: Open): Promise<ChosenData> {
+  if (typeof run.saved['person'] !== 'string' || options.person !== null || options.withoutPerson)
+    return await open(options);
+  try {
+    return await open(adopting(run, ['person'], options));
+  } catch (error) {
+    if (error instanceof Failure && error.sentence?.code === 'failures.columnMissing') return await open(options);
+    throw error;
+  }
+}
+
 /** @throws Failure option-invalid if the options draw another test set from the run's file, and as `open` does with the user's own options. */
-export async function openWithRunSplit(
-  options: EvaluateOptions,
-  open: (options: EvaluateOptions) => Promise<ChosenData>,
-): Promise<SplitData> {
-  const { adapter, data, split, given } = options;
+export async function openWithRunSplit(asked: EvaluateOptions, open: Open): Promise<SplitData> {
+  const { adapter, data, split, given } = asked;
   const run = adapter === null ? null : await orNull(runOf(adapter));
+  const hasRunLabels = run !== null && data !== null && run.saved['label'] === asked.label;
+  const options = hasRunLabels ? adopting(run, labelOptions, asked) : asked;
   const isRunFile = run !== null && (await isFileOf(run, options));
   const isNewFile = data !== null && !isRunFile && !given.includes('split');
   const part = options.part ?? (isNewFile ? 'all' : 'test');
-  const asInRun = isRunFile && part !== 'all' && run.saved['data'] !== null ? withSplitOf(run, options) : null;
+  const asInRun =
+    isRunFile && part !== 'all' && run.saved['data'] !== null
+      ? adopting(run, [...splitOptions, ...patientOptions], options)
+      : null;
   const opened = asInRun && (await orNull(open(asInRun)));
   // The run may have had no validation set.
   const isAdopted = asInRun !== null && opened !== null && part !== 'all' && opened.dataset.examples[part].length > 0;
-  const chosen = isAdopted ? opened : await open(options);
+  const chosen = isAdopted ? opened : await (run && isNewFile ? openByPatient(run, options, open) : open(options));
   const result = (code: keyof typeof warnings | null, isRunSplit = false): SplitData => ({
     ...chosen,
     part,

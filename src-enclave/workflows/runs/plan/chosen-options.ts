@@ -29,6 +29,8 @@ export const movable: ReadonlySet<string> = new Set([
   'split',
   'accelerator',
   'idKind',
+  'predictions',
+  'id',
   ...Object.keys(consentOptions),
 ]);
 
@@ -78,8 +80,10 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   const fixed = saved['hasRetiredRecipe'] === true && {
     open: [saved['open']].flat().filter((name) => name === 'epochs'),
   };
+  // The earlier run's file of predictions is not replaced, and nobody has asked for another export.
+  const unexported = { predictions: null, id: null };
   return {
-    options: { ...options, ...same, ...fixed, ...parent, ...(!options.words && { words: false }) },
+    options: { ...options, ...same, ...fixed, ...parent, ...unexported, ...(!options.words && { words: false }) },
     resumed: null,
   };
 }

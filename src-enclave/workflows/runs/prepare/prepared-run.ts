@@ -16,6 +16,7 @@ import type { Evaluator } from '../../../ml/training/evaluation/evaluation.ts';
 import type { Proposal } from '../../../ml/training/federated/recommend-mode.ts';
 import type { FrozenModel } from '../../../ml/training/head-first/frozen-model.ts';
 import type { ModelSession } from '../../../ml/training/model-session.ts';
+import type { HeldOutFile } from '../evaluation/held-out-file.ts';
 import type { TextToAnswer } from '../evaluation/score-generation.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
@@ -55,6 +56,8 @@ export type PreparedRun = {
   readonly leakage: DatasetLeakage;
   /** The registered dataset. Null if the data is a file or a sample. */
   readonly registered: OpenDataset | null;
+  /** The file for the predictions of the tested rows. Null unless the user has asked for it. */
+  readonly heldOutFile: HeldOutFile | null;
   /** Notes about anything unusual that was found while the data and the model were read. */
   readonly dataNotes: readonly DataNote[];
   /** Frees the session's programs and, unless something else uses the engine, its weights. They are loaded again when needed. */
