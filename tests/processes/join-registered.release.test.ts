@@ -1,7 +1,7 @@
 // A hospital takes part in a study with a registered dataset, from outside: real processes, real sockets, the real store.
 
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -88,9 +88,16 @@ describe('cloister join with a registered dataset', () => {
     ]);
     after.close();
     // The stored agreement names the dataset and its project.
-    expect(await cloister(['join', 'ash.cloister-study', '--resume', '--alone'])).toMatchObject({
-      exitCode: 0,
-      last: { alone: { examples: expect.any(Number) } },
+    const compared = await cloister(['join', 'ash.cloister-study', '--resume', '--alone']);
+    expect(compared).toMatchObject({ exitCode: 0, last: { alone: { examples: expect.any(Number) } } });
+    // The hospital can save the rows behind its test result.
+    const { adapter } = z.object({ adapter: z.string() }).parse(ends[0]?.last);
+    const figures = z.object({ examples: z.int(), accuracy: z.number(), auroc: z.number() });
+    const { together } = z.object({ together: figures }).parse(compared.last);
+    const again = ['--adapter', adapter, '--dataset', 'questions@1', '--study', 'pilot', '--threads', '1'];
+    expect(await cloister(['evaluate', ...again, '--predictions', 'rows.jsonl'])).toMatchObject({
+      last: { test: together },
     });
+    expect(readFileSync(join(folder, 'rows.jsonl'), 'utf8').trim().split('\n')).toHaveLength(together.examples);
   });
 });

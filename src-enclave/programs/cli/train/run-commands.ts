@@ -97,7 +97,7 @@ async function folderOfNewRun(command: string, options: RunOptions): Promise<str
 /**
  * Returns the paths that the confined run needs. A resumed run needs those of its original options; if these cannot be read, the run itself
  * reports the error.
- * @throws Failure option-invalid, run-exists if the file of `--predictions` cannot be written.
+ * @throws Failure option-invalid, run-exists, no-permission if the file of `--predictions` cannot be written.
  */
 async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPlaces> {
   if (!('resume' in given)) return await withPredictionsFile({ named: [given, flags] }, given, given.adapter);
