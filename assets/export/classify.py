@@ -179,6 +179,7 @@ class Classifier:
         self.load(folder)
         words = safetensors.numpy.load_file(folder / "word_head.safetensors") if self.card.get("words") else {}
         self.words = {name: tensor.tolist() for name, tensor in words.items()}
+        self.keywords = [self.words.pop(name) for name in ("keyword_text", "keyword_weight") if name in words]
 
     def load(self, folder):
         """Loads the tokenizer and the network. entities.py replaces this method and `logits`, and needs no ONNX Runtime."""
@@ -264,6 +265,8 @@ class Classifier:
         logits = (numpy.logaddexp.reduce(4 * rows) - math.log(len(rows))) / 4
         if self.words:
             logits += word_logits(self.words, *(map(self.reader.as_sentences, texts) if self.reader else texts))
+        if self.keywords:
+            logits += importlib.import_module("keyword_search").keyword_logits(*self.keywords, *texts)
         if self.card.get("problem_type") == "multi_label_classification":
             found, shares = decide_each(logits.tolist(), self.decision)
             given = [self.card["labels"][label] for label in found]

@@ -80,6 +80,7 @@ const textFiles = [
   'entities.py',
   'classify.py',
   'note_statements.py',
+  'keyword_search.py',
 ];
 
 export async function openReader(model: string) {

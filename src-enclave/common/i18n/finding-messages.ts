@@ -5,7 +5,7 @@ import { sayScore } from './case-messages.ts';
 import { areTooFewForVerdict, intervalOf } from '../schemas/results/confidence-intervals.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '../schemas/results/run-finding.ts';
-import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictMessages } from './verdict-messages.ts';
+import { sayBaseline, sayKeywordSearch, sayExpected, sayFound, verdictOnBaseline, verdictMessages } from './verdict-messages.ts';
 import { writtenLines } from './generation-messages.ts';
 import { labelMessages, sayLabelled, sayWeakLabels } from './label-messages.ts';
 import { messagesOf, renderMessage, type Sentence } from './sentence.ts';
@@ -98,6 +98,7 @@ export function findingLines(
     ...(finding.clustered ? sayPatients(finding.clustered, language) : []),
     ...sayKept(finding.fineTuning, language, finding.keptRound),
     ...(baseline === undefined ? [] : [sayBaseline(baseline, language, isGuessing)]),
+    ...(finding.keywordSearch ? [sayKeywordSearch(finding.keywordSearch, language)] : []),
     ...(folds === undefined ? [] : [words.folds({ folds: count(folds) })]),
     ...(finding.isUncalibrated ? [words.uncalibrated] : []),
     ...(movedToFind === undefined ? [] : [words.moved({ find: count(movedToFind) })]),

@@ -51,9 +51,9 @@ export function sayScored(figures: Figures | null, language: ResultLanguage): re
 export const otherLinearStage = (figures: Figures): Figures['linearStage'] =>
   figures.keptModel === 'linear-stage' && !isMixed(figures) ? undefined : figures.linearStage;
 
-/** Returns the baseline, the linear stage and the fine-tuned model side by side. Null if the result records no linear stage. */
+/** Returns the baselines, the linear stage and the fine-tuned model side by side. Null without a linear stage or a keyword search. */
 export function modelsTable(figures: Figures | null | undefined, language: ResultLanguage): LabelTable | null {
-  if (figures?.linearStage === undefined) return null;
+  if (!figures || (figures.linearStage ?? figures.keywordSearch) === undefined) return null;
   const [say, { columns: heads, contenders }] = [keptWords[language], countWords[language]];
   const { count, percent } = formatIn(language);
   const share = (value: number | undefined): string | null => (value === undefined ? null : percent(value));
@@ -68,9 +68,10 @@ export function modelsTable(figures: Figures | null | undefined, language: Resul
   ];
   const columns = all.filter(([, cell]) => cell(figures) !== null);
   const models = [
+    [say.keywordSearch, figures.keywordSearch],
     [contenders.baseline, figures.baseline],
     [say.models['linear-stage'], otherLinearStage(figures)],
-    [keptName(figures, language) ?? heads.what, figures],
+    [keptName(figures, language) ?? say.thisModel, figures],
     [figures.folds === undefined ? say.discarded : say.discardedWithoutFolds, figures.discardedAdapter],
   ] as const;
   return {

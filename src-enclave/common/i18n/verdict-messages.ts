@@ -40,6 +40,13 @@ export function verdictOnBaseline(paired: Lead, examples: number): keyof typeof 
   return paired.difference > 0 ? 'ahead' : 'level';
 }
 
+function comparedValues(paired: Lead, language: ResultLanguage) {
+  const { measure, score, difference } = paired;
+  const scale = resultNumbers(language).scaleOf(measure);
+  const own = sayScore(measure, score + difference, language);
+  return { own, words: scale.value(score), points: scale.difference(difference), between: scale.between(paired) };
+}
+
 /** @param isGuessing True if the model is not clearly better than chance. Even guessing has a higher F1 than a baseline that finds nothing. */
 export function sayBaseline(
   { paired, examples, isTrivial }: NonNullable<Finding['baseline']>,
@@ -47,17 +54,16 @@ export function sayBaseline(
   isGuessing = false,
 ): string {
   const { baseline, against, againstAuroc, trivial } = verdictMessages[language];
-  const { measure, score, difference } = paired;
+  const { measure, score } = paired;
   if (isTrivial && measure !== 'auroc') return trivial({ words: sayScore(measure, score, language) });
-  const scale = resultNumbers(language).scaleOf(measure);
-  const own = sayScore(measure, score + difference, language);
-  const values = {
-    own,
-    words: scale.value(score),
-    points: scale.difference(difference),
-    between: scale.between(paired),
-  };
+  const values = comparedValues(paired, language);
   if (measure === 'auroc') return againstAuroc(values);
   const verdict = verdictOnBaseline(paired, examples);
   return `${baseline[isGuessing && verdict === 'better' ? 'chance' : verdict]}: ${against(values)}`;
+}
+
+export function sayKeywordSearch(paired: Lead, language: ResultLanguage): string {
+  const { keywordSearch, against } = verdictMessages[language];
+  const verdict = isSignificant(paired) ? (paired.difference > 0 ? 'better' : 'worse') : 'level';
+  return `${keywordSearch[verdict]}: ${against(comparedValues(paired, language))}`;
 }

@@ -150,7 +150,7 @@ export const commandOptions = {
       schema,
       meanings: text(
         '<a=…;b=…>',
-        'description of each label, shown to hospitals in the terms; it also initialises the classification head',
+        'description of each label, shown to hospitals in the terms; its phrases are also the keywords that the model starts from',
       ),
       maskIdentifiers: toggle('every copy of the model redacts the identifiers in new texts', {
         otherwise: 'unless most labels of an entity model name identifiers',
@@ -248,6 +248,27 @@ export const commandOptions = {
       ),
       overwrite,
     },
+  },
+  find: {
+    'Input:': {
+      ...sourceOptions,
+      data: { ...sourceOptions.data, isNeeded: true },
+      text: { ...dataOptions.text, isNeeded: true },
+      id: text('<column>', 'ID column to show and to copy into the output, unredacted'),
+      join: text('<column>', 'column with the file names, in the table of a folder of letters'),
+      person: text('<column>', 'column with the patient ID, which is redacted from the texts', {
+        otherwise: 'recognised by its name',
+      }),
+      ...consentOptions,
+      idKind: dataOptions.idKind,
+      keepIdentifiers: toggle('do not redact the texts, so that passages can show identifiers'),
+    },
+    'Output:': {
+      show: whole(0, 1000, 'number of best matches to print', { default: 10 }),
+      out: text('<file>', 'output file for the ranking of all texts: CSV or JSON Lines (.jsonl)'),
+      overwrite: toggle('replace the output file if it exists'),
+    },
+    'Performance:': { threads },
   },
   redact: {
     'Model:': {

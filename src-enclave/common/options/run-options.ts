@@ -47,6 +47,8 @@ export const evaluateSchema = schemaOf(commandOptions.evaluate).superRefine(chec
 export const generateSchema = schemaOf(commandOptions.generate).superRefine(checkModelOrAdapter);
 export const answerSchema = schemaOf(commandOptions.answer).superRefine(checkModelOrAdapter);
 export const predictSchema = schemaOf(commandOptions.predict).superRefine(checkModelOrAdapter);
+export const findSchema = schemaOf(commandOptions.find);
+export type FindOptions = z.output<typeof findSchema>;
 export const redactSchema = schemaOf(commandOptions.redact);
 
 export const weightsSchema = trainSchema.shape.weights;

@@ -233,7 +233,7 @@ export const privacyOptions = {
 export const descriptionOptions = {
   meanings: text(
     '<a=…;b=…>',
-    'short description of each label, used to initialise the classification head; helps with few or rare labels',
+    'words for each label, with commas between them; the model starts as a search for them, which helps with few labels',
   ),
 };
 

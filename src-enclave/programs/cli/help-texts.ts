@@ -24,6 +24,7 @@ export const commonFlags = {
   compare: flags('methods estimate data task text label dataset study model hospitals out resume'),
   evaluate: flags('data task text pair label split dataset study adapter model part predictions json'),
   predict: flags('adapter model data sheet text pair id label out language resume overwrite'),
+  find: flags('data sheet text id show out overwrite'),
   redact: flags('adapter data sheet text pair id out overwrite'),
   study: flags(
     'title office purpose hospitals task labels meanings model together epsilon simulated unattested server policy',
@@ -331,6 +332,13 @@ export const predictExamples: Examples = [
   [
     'predict --adapter runs/mine --data letters/ --text text --id file --out answers.xlsx --resume',
     'resume an interrupted prediction on a folder of letters',
+  ],
+];
+
+export const findExamples: Examples = [
+  [
+    'find "pleural effusion, hydrothorax" --data letters.xlsx --text Letter --id "Letter ID" --out ranked.csv',
+    'rank the letters, and see which phrases were found or denied',
   ],
 ];
 

@@ -28,6 +28,7 @@ import {
   generateFlags,
   answerFlags,
   predictFlags,
+  findFlags,
   redactFlags,
 } from './flags.ts';
 import {
@@ -50,6 +51,7 @@ import {
   trainExamples,
   verifyExamples,
   predictExamples,
+  findExamples,
   redactExamples,
 } from './help-texts.ts';
 import type { ModelAction } from './train/model-commands.ts';
@@ -288,6 +290,18 @@ const commands: readonly TopCommand[] = [
     flags: exportFlags,
     examples: exportExamples,
     run: async (asked, adapter) => await (await import('./train/export-command.ts')).runExport(adapter ?? null, asked),
+  },
+  {
+    name: 'find',
+    role: 'using',
+    summary: 'rank a file’s texts by a description, without labels',
+    description:
+      'Searches the texts of a file for a finding and other words for it, tells affirmed mentions from denied ones, and ranks the texts. The result is not measured.',
+    arguments: { '<description>': 'the finding and other words for it, with commas between them' },
+    flags: findFlags,
+    commonFlags: commonFlags.find,
+    examples: findExamples,
+    run: async (asked, description = '') => await (await import('./train/find-command.ts')).runFind(description, asked),
   },
   {
     name: 'redact',

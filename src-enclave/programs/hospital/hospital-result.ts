@@ -52,6 +52,7 @@ import { testMemorisation } from '../../ml/training/evaluation/memorisation.ts';
 import { noKnownResponses, type KnownResponses } from '../../workflows/runs/evaluation/score-generation.ts';
 import { writeUnusableMark } from '../../ml/model/adapters/unusable-mark.ts';
 import { isUnusable } from '../../common/schemas/results/unusable-model.ts';
+import { keywordComparison } from '../../ml/training/evaluation/keyword-baseline.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -238,6 +239,7 @@ export class HospitalResult {
     const metrics = {
       ...evaluation.metrics,
       ...linearComparison(judgement, linear, published.fineTuning, model),
+      ...keywordComparison(judgement, invitation.terms.recipe, invitation.terms.meanings, model),
       ...(published.keptRound && { keptRound: published.keptRound }),
     };
     const decided = (by: Decision | null): Judgement =>

@@ -28,6 +28,7 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
     aggregation: recipe.federation?.aggregation ?? 'fedavg',
     adapter: adapterSentence(recipe),
     describedLabels: recipe.describedLabels,
+    keywords: recipe.keywords,
     averagesModels: averagedModels(recipe, result.linear ?? undefined),
     partition: federation?.partition,
     isLora: recipe.adapter === 'lora',

@@ -56,6 +56,7 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
     aggregation,
     adapter: adapterSentence(recipe),
     describedLabels: recipe.describedLabels,
+    keywords: recipe.keywords,
     averagesModels: averagedModels(recipe, result.linear ?? undefined),
     targetSensitivity: recipe.targetSensitivity,
     isLora: recipe.adapter === 'lora',

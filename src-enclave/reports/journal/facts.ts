@@ -15,7 +15,7 @@ import type { ConsentShare, RunConsent } from '../../common/schemas/datasets/con
 import type { DpSchedule } from '../../common/schemas/dp/dp-plan.ts';
 import type { Decoding } from '../../common/schemas/results/generation-metrics.ts';
 
-export type ModelName = Contender | 'centralised' | 'meanAlone';
+export type ModelName = Contender | 'keywords' | 'centralised' | 'meanAlone';
 
 /** The results of one or more models on the same rows. */
 export type Evaluation = {
@@ -77,6 +77,7 @@ export type Training = ResultModel & {
   readonly partition?: string | undefined;
   /** The labels whose descriptions the head started from. */
   readonly describedLabels?: readonly string[] | undefined;
+  readonly keywords?: readonly string[] | undefined;
 };
 
 export type StudyFacts = {
@@ -139,10 +140,11 @@ export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean 
 export const decodingOf = ({ evaluations, reading }: PaperFacts): Decoding | 'byHospital' =>
   reading.decoding ?? evaluations.find(({ model }) => model.decoding !== undefined)?.model.decoding ?? 'plain';
 
-/** Returns the results of the linear stage and of the baseline in the form of a model's, as far as they were recorded. */
+/** Returns the results of the linear stage and of the baselines in the form of a model's, as far as they were recorded. */
 export function simplerModelsOf(model: Figures): Evaluation['others'] {
-  return (['linear', 'baseline'] as const).flatMap((name) => {
-    const compared = name === 'linear' ? otherLinearStage(model) : model.baseline;
+  const all = { linear: otherLinearStage(model), baseline: model.baseline, keywords: model.keywordSearch };
+  return (['linear', 'baseline', 'keywords'] as const).flatMap((name) => {
+    const compared = all[name];
     if (compared === undefined) return [];
     const { paired: _paired, ...figures } = compared;
     return { name, figures: { ...figures, examples: model.examples, patients: model.patients } };

@@ -142,6 +142,7 @@ function trainingSentences(
     linear && (linear.words ? methods.linearWithWords : methods.linear),
     linear?.hasIntercepts === true && methods.intercepts,
     describedLabels.length > 0 && methods.described({ labels: describedLabels.join(', ') }),
+    training.keywords !== undefined && methods.keywords,
     linear && hasOptionalParts(linear) && describedLabels.length > 0 && methods.describedHead,
     linear && hasOptionalParts(linear) && linear.words && hasPair(task) && methods.overlap,
     linear?.revision !== undefined && linear.words && methods.scopedWords({ people: minTermPeople }),
@@ -228,6 +229,7 @@ function analysis(facts: PaperFacts, wording: Wording): string {
     models.some(({ aurocError, finding, leftOut }) => finding && aurocError !== undefined && !leftOut) &&
       methods.earlierAurocInterval,
     unitsOfAnalysis(facts, wording),
+    has('keywords') && methods.keywordBaseline,
     has('baseline') &&
       !isGenerative(task) &&
       (reading.form ? formMessages[language].methods.linearBaseline : methods[isTuned ? 'tunedBaseline' : 'baseline']),

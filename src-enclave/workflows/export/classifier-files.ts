@@ -5,6 +5,7 @@ import { classesOf, isTokenHead } from '../../ml/model/model-definition.ts';
 import { readingForInference } from '../runs/plan/choose-reading.ts';
 import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
 import { noteSeparator } from '../../common/schemas/datasets/patient-notes.ts';
+import { listsTerms } from '../../ml/model/heads/word-head.ts';
 
 /** Returns the label names. If there are none, they are named `LABEL_0`, `LABEL_1` and so on, as in transformers. */
 export function labelsOf({ sidecar, published, definition }: Trained): readonly string[] {
@@ -46,7 +47,8 @@ export function stepsOutsideNetwork(trained: Trained): readonly string[] {
         ]
       : []),
     ...(tagger ? ['a semicolon is inserted between list items and paragraphs, and no entity continues across it'] : []),
-    ...(definition.words === null ? [] : ['the logits of the word features are added']),
+    ...(listsTerms(definition.words) ? ['the logits of the word features are added'] : []),
+    ...(definition.words?.keywords ? ['the logits of the descriptions’ keywords are added'] : []),
     ...(decision === null ? [] : ['probabilities are calibrated']),
     ...(decision?.labels ? ['each label has its own threshold'] : []),
     ...(decision?.finding ? [`the decision threshold is ${decision.finding.threshold.toPrecision(3)}`] : []),

@@ -182,9 +182,11 @@ export function encoderOnnx({ trained }: ExportJob): Exported {
   const { config, head } = definition;
   if (!isEncoder(config)) throw cannotHold('onnx', 'a decoder', head.kind === 'languageModel' ? 'gguf' : 'safetensors');
   const { model, data } = network(trained);
+  const keywords = definition.words?.keywords;
   const scripts = [
     'classify.py',
-    ...((trained.sidecar?.statements ?? trained.sidecar?.tagger) ? ['note_statements.py'] : []),
+    ...((trained.sidecar?.statements ?? trained.sidecar?.tagger ?? keywords) ? ['note_statements.py'] : []),
+    ...(keywords ? ['keyword_search.py'] : []),
   ];
   return {
     files: [

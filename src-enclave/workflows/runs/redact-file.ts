@@ -1,83 +1,25 @@
-// Implements `cloister redact`, which writes a file's texts as training would read them, for a model that runs outside Cloister. As in
-// training, the patients who have refused are left out, and a row's own identifiers are redacted from its texts.
+// Implements `cloister redact`, which writes a file's texts as training would read them, for a model that runs outside Cloister.
 
-import { basename } from 'node:path';
-import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
-import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import type { DataNote } from '../../common/i18n/note-messages.ts';
 import type { RedactOptions } from '../../common/options/run-options.ts';
-import type { Masking } from '../../common/schemas/datasets/masking.ts';
 import { hasOffsets } from '../../common/schemas/tasks/index.ts';
-import { versionWithoutOwnIdentifiers } from '../../data/identifiers/identifier-class.ts';
-import { LanguageSample } from '../../data/identifiers/language-sample.ts';
-import { identifiersToRedact } from '../../data/readers/own-identifiers.ts';
-import { readRecords } from '../../data/readers/read-records.ts';
-import { EmptySource } from '../../data/readers/source-failure.ts';
-import type { ReadControls } from '../../data/readers/source-types.ts';
-import { expectRedactable } from '../../data/rows/plain/redactable.ts';
-import { redactJob } from '../../data/rows/redact-job.ts';
-import { ColumnFinder } from '../../data/rows/task-rows.ts';
 import { readSidecar } from '../../ml/model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
-import { screenPatients, type FileControls } from './plain-file.ts';
 import type { Cell } from './predict/table-formats.ts';
 import { programFormatOf, saveWholeTable, writeLines } from './predict/whole-table.ts';
-
-/** `isVerbatim` is true if the model's texts are read without normalising their white space. */
-type Redaction = { readonly masking: Masking; readonly isVerbatim: boolean };
+import type { FileControls } from './plain-file.ts';
+import { defaultRedaction, redactedRows, type Redaction } from './redacted-rows.ts';
 
 /** `changed` counts the rows in which something was redacted. */
 type Summary = { rows: number; changed: number; readonly notes: DataNote[] };
 
 /** @throws Failure option-invalid if the adapter's texts were not redacted. */
 function redactionOf(adapter: string | null): Redaction {
-  if (adapter === null) return { masking: { style: 'words' }, isVerbatim: false };
+  if (adapter === null) return defaultRedaction;
   const sidecar = readSidecar(adapterFolder(adapter));
   if (sidecar?.masking) return { masking: sidecar.masking, isVerbatim: hasOffsets(sidecar.task) };
   throw failureFor('option-invalid', 'adapterNotRedacted', { path: adapter });
-}
-
-/** Yields the rows that may be used, with the identifiers in their other cells. */
-async function* usableRows(options: RedactOptions, redaction: Redaction, controls: FileControls, notes: DataNote[]) {
-  const { data: path, text, pair, id } = options;
-  const reading = {
-    encoding: options.encoding ?? undefined,
-    sheet: options.sheet ?? undefined,
-    hiddenRows: options.hiddenRows ?? undefined,
-    fileColumn: options.join ?? undefined,
-    isToAnswer: true,
-  };
-  const file = { path, reading, text, pair: pair ?? undefined, person: options.person ?? undefined };
-  const { person = null, isRefused, refusedRows, withdrawn } = await screenPatients(file, options, controls);
-  const named = [text, pair, id, person].filter((name) => name !== null);
-  const [columns, languages, left] = [
-    new ColumnFinder(basename(path), named),
-    new LanguageSample(),
-    new Set(withdrawn),
-  ];
-  const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
-  const listsIdentifiers = redaction.masking.version !== versionWithoutOwnIdentifiers;
-  const readOptions = { ...reading, named, skips: isRefused, listsIdentifiers, isVerbatim: redaction.isVerbatim };
-  let [read, withdrawnRows] = [0, 0];
-  for await (const { fields, row, identifiers } of readRecords(path, readOptions, { ...controls, onFinish })) {
-    const cell = (name: string | null): string | null =>
-      name === null ? null : (fields.get(columns.find(name, fields)) ?? '');
-    const [first, second, rowId, patient] = [cell(text) ?? '', cell(pair), cell(id), cell(person)?.trim() ?? ''];
-    read++;
-    if (columns.hasSearchedLong) await columns.end();
-    if (left.has(row)) {
-      withdrawnRows++;
-      continue;
-    }
-    if (first.trim() !== '') languages.add(`${first} ${second ?? ''}`);
-    const textColumns = [columns.found(text), pair === null ? null : columns.found(pair)];
-    const own = listsIdentifiers ? identifiersToRedact(identifiers, textColumns, patient) : [];
-    yield { row, id: rowId, texts: { first, second, outcome: '', own } };
-  }
-  if (read > 0) await columns.end();
-  await expectRedactable(languages, path);
-  notes.push(...leftOutNotes({ refused: refusedRows.size, withdrawn: withdrawnRows }));
 }
 
 async function* linesOf(
@@ -87,19 +29,10 @@ async function* linesOf(
 ): AsyncGenerator<readonly Cell[]> {
   const redaction = redactionOf(options.adapter);
   yield ['row', ...(options.id === null ? [] : ['id']), 'text', ...(options.pair === null ? [] : ['pair'])];
-  const items = usableRows(options, redaction, controls, summary.notes);
-  // The task only decides what happens to a label, and these rows have none.
-  const job = { masking: redaction.masking, task: 'classification' } as const;
-  const redacted = mapInParallel(redactJob, job, { items, inputOf: ({ texts }) => texts, signal: controls.signal });
-  try {
-    for await (const [{ row, id, texts }, { first, second }] of redacted) {
-      summary.rows++;
-      if (first !== texts.first || second !== texts.second) summary.changed++;
-      yield [row + 1, id, first, second].filter((cell) => cell !== null);
-    }
-  } catch (error) {
-    // A scheduled job may get a file without rows, and then needs a table without rows.
-    if (!(error instanceof EmptySource && error.concerns(options.data))) throw error;
+  for await (const { row, id, first, second, isChanged } of redactedRows(options, redaction, controls, summary.notes)) {
+    summary.rows++;
+    if (isChanged) summary.changed++;
+    yield [row + 1, id, first, second].filter((cell) => cell !== null);
   }
 }
 

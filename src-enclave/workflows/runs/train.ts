@@ -36,6 +36,7 @@ import { linearForm } from '../../common/options/reading.ts';
 import { keptModelOf } from '../../common/schemas/results/kept-model.ts';
 import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
 import { trainWithSafeguards } from '../../ml/training/safeguards.ts';
+import { listsTerms } from '../../ml/model/heads/word-head.ts';
 
 const name = 'train';
 
@@ -119,7 +120,7 @@ function whatIsKept({ prepared }: RunContext, learned: Learned): string {
   const names = { 'fine-tuned': 'fine-tuned adapter', 'linear-stage': 'linear model', head: 'trained head' };
   const outcome = fineTuningOf(prepared, learned);
   const model = names[outcome === undefined ? 'linear-stage' : keptModelOf(outcome)];
-  return `The final model is the ${model}${learned.words === null ? '' : ' with word features'}.`;
+  return `The final model is the ${model}${listsTerms(learned.words) ? ' with word features' : ''}.`;
 }
 
 async function* learn(

@@ -13,6 +13,7 @@ import {
   verifyFlags,
   generateFlags,
   predictFlags,
+  findFlags,
   redactFlags,
 } from '../../../src-enclave/programs/cli/flags.ts';
 import { commonFlags } from '../../../src-enclave/programs/cli/help-texts.ts';
@@ -43,6 +44,7 @@ describe('help', () => {
     ['evaluate', evaluateFlags],
     ['generate', generateFlags],
     ['predict', predictFlags],
+    ['find', findFlags],
     ['redact', redactFlags],
     ['model add', modelAddFlags],
     ['verify', verifyFlags],

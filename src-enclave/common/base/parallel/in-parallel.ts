@@ -31,7 +31,7 @@ function inBackground<Value>(promise: Promise<Value>): Promise<Value> {
   return promise;
 }
 
-async function* chunksOf<Item>(items: readonly Item[] | AsyncIterable<Item>, size: () => number) {
+export async function* chunksOf<Item>(items: readonly Item[] | AsyncIterable<Item>, size: () => number) {
   if ('length' in items) {
     for (let start = 0; start < items.length;) yield items.slice(start, (start += size()));
     return;

@@ -114,6 +114,11 @@ export const verdict = {
     level: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF) nicht',
     few: 'Für einen verlässlichen Vergleich mit der Wortzählungs-Baseline (TF-IDF) gibt es zu wenige Zeilen',
   },
+  keywordSearch: {
+    better: 'Das Modell übertrifft die Stichwortsuche',
+    worse: 'Die Stichwortsuche übertrifft das Modell',
+    level: 'Das Modell und die Stichwortsuche unterscheiden sich nicht eindeutig',
+  },
   against: 'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
   againstAuroc:
     'Die Wortzählungs-Baseline (TF-IDF) hat einen niedrigeren F1-Wert als eine stets positive Vorhersage; F1 wird daher nicht verglichen. Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}}, 95-%-KI {{between}}).',

@@ -22,6 +22,8 @@ export const kept = {
     head: 'Trainierter Klassifikationskopf',
   },
   marked: '{{model}} (behalten)',
+  keywordSearch: 'Stichwortsuche',
+  thisModel: 'Dieses Modell',
   extractor: 'Linearer Extraktor',
   scored: 'Bewertet: {{model}}',
   discarded: 'Adapter allein (verworfen)',

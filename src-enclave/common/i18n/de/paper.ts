@@ -150,6 +150,7 @@ export const paper = {
     tuned: 'Mit lokaler Kalibrierung',
     linear: 'Lineare Stufe',
     baseline: 'Wortzählungs-Baseline',
+    keywords: 'Stichwortsuche',
     untrained: 'Vor dem Training',
     alone: 'Nur lokales Training',
     meanAlone: 'Nur lokal (Mittelwert)',

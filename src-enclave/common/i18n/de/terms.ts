@@ -91,6 +91,7 @@ export const terms = {
       'die lineare Stufe passt den Kopf des Modells und seine Kalibrierung an die Zeilen aller Krankenhäuser an',
     described:
       'Ein zweiter Kopf geht von den Beschreibungen der Labels aus; eine Kreuzvalidierung wählt zwischen beiden',
+    keywords: 'Er liest auch, welche Ausdrücke der Beschreibungen ein Text enthält, und der Server erfährt, wie viele Texte jedes Labels sie enthalten',
     overlap:
       'Ein weiteres Modell vergleicht die beiden Texte eines Paars anhand des Anteils gemeinsamer Wörter und n-Gramme',
     manyLabels:

@@ -111,6 +111,11 @@ export const verdict = {
     level: 'The model does not beat the word-count baseline (TF-IDF)',
     few: 'There are too few rows for a reliable comparison with the word-count baseline (TF-IDF)',
   },
+  keywordSearch: {
+    better: 'The model beats the keyword search',
+    worse: 'The keyword search beats the model',
+    level: 'The model and the keyword search do not differ clearly',
+  },
   against: 'the model has {{own}}, the baseline {{words}} ({{points}} percentage points, 95% CI {{between}}).',
   againstAuroc:
     'The word-count baseline (TF-IDF) has a lower F1 than always predicting the positive label, so F1 is not compared. The model has {{own}}, the baseline {{words}} ({{points}}, 95% CI {{between}}).',

@@ -15,6 +15,8 @@ export const kept = {
   round: 'The model of round {{round}} was kept, based on the validation set.',
   models: { 'fine-tuned': 'Fine-tuned model', 'linear-stage': 'Linear stage', head: 'Trained head' },
   marked: '{{model}} (kept)',
+  keywordSearch: 'Keyword search',
+  thisModel: 'This model',
   extractor: 'Linear extractor',
   scored: 'Scored: {{model}}',
   discarded: 'Adapter alone (discarded)',

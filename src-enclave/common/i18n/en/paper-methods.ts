@@ -64,6 +64,7 @@ export const methods = {
   linearWithWords:
     'First, class-balanced logistic regressions were fitted on the frozen model’s text embeddings, on words and on character n-grams, and cross-validation on the training data chose their blend.',
   described: 'The classification head was initialised from a short description of these labels: {{labels}}.',
+  keywords: 'The model also read whether a text affirmed, doubted or denied the phrases of those descriptions.',
   describedHead:
     'The head was fitted both with and without the descriptions, and cross-validation chose between the two.',
   overlap: 'A further regression used the shares of words and n-grams that the two texts of a pair had in common.',
@@ -169,6 +170,7 @@ export const methods = {
     'The baseline was a logistic regression on word counts (TF-IDF). Cross-validation chose between plain words and a blend of the linear stage’s word models.',
   textMeasures:
     'Perplexity was computed on all test documents. Any measures of generated text were computed on the number of responses that the tables state.',
+  keywordBaseline: 'The keyword search gave a text each label whose description it mentioned, unless rules in the manner of ConText marked the mention as denied, hypothetical or about a relative.',
   baseline: 'The baseline was a logistic regression on word counts (TF-IDF).',
   alone: 'For comparison, local-only models were trained on one hospital’s data each.',
   pooling:

@@ -151,6 +151,7 @@ export const paper = {
     tuned: 'With local calibration',
     linear: 'Linear stage',
     baseline: 'Word-count baseline',
+    keywords: 'Keyword search',
     untrained: 'Before training',
     alone: 'Local-only training',
     meanAlone: 'Local-only (mean)',

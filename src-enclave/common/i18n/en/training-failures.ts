@@ -95,6 +95,7 @@ export const trainingFailures = {
   descriptionsMalformed_terminal:
     '--meanings must be LABEL=DESCRIPTION pairs separated by semicolons, not “{{part}}”. The labels are {{labels}}.',
   labelsUnspecified: 'not specified',
+  descriptionLength: 'A description needs at least one word, and can have at most {{limit, number}} characters.',
   descriptionsUnusable:
     '$t(controls.descriptions) initialise a new classification head. They need a classification task, an encoder, and a description of the positive label. With differential privacy, only the head can be trained. Without it, they are limited to {{limit}} labels. Remove the descriptions, or change those settings.',
   descriptionsUnusable_terminal:

@@ -204,6 +204,8 @@ export const metricsSchema = z.object({
     // The `--json` output writes a withheld baseline with null figures.
     .or(z.object({ macroF1: z.null() }).transform((): undefined => {}))
     .optional(),
+  /** The search for the keywords of the labels' descriptions, tested on the same rows as the model. */
+  keywordSearch: comparedSchema.optional(),
   /** The reason why a classifier has no `baseline`. */
   baselineWithheld: z.literal('differential-privacy').optional(),
   /** The number of cross-validation folds. The metrics then cover all rows, each predicted by the model that did not train on it. */

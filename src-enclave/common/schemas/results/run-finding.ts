@@ -142,6 +142,8 @@ type FindingDetails = Pick<Metrics, 'folds' | 'unread' | 'fineTuning' | 'keptRou
     /** Set if the baseline scores below a constant prediction, so that a lead over it means little. */
     readonly isTrivial?: true;
   };
+  /** The comparison with the search for the descriptions' keywords. */
+  readonly keywordSearch?: Lead;
   /** Set for a classifier that was trained with differential privacy. */
   readonly isUncalibrated?: true;
   readonly movedToFind?: number;
@@ -275,6 +277,7 @@ function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly'
     ...(cases === null ? {} : { cases }),
     ...(metrics.microF1 === undefined ? {} : { labelled: metrics }),
     ...baselineDetail(metrics),
+    ...(metrics.keywordSearch && { keywordSearch: metrics.keywordSearch.paired }),
     ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
     ...(finding?.movedTo === undefined ? {} : { movedTo: finding.movedTo }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),

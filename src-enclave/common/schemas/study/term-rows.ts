@@ -304,6 +304,7 @@ function linearStage(
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
     describedLabels && hasOptionalParts({ revision }) && sentence('terms.linear.described'),
+    recipe.keywords && sentence('terms.linear.keywords'),
     words && hasPair(task) && hasOptionalParts({ revision }) && sentence('terms.linear.overlap'),
     words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
     isFinal ? sentence('terms.linear.isFinal') : thenTuned({ revision }, recipe),

@@ -22,6 +22,8 @@ import type { TestedRows } from './held-out-file.ts';
 import { leakageMetrics } from './leakage-result.ts';
 import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { kindOf } from '../../../ml/tasks/index.ts';
+import { keywordComparison } from '../../../ml/training/evaluation/keyword-baseline.ts';
+import { descriptionsOf } from '../../../common/schemas/dp/descriptions.ts';
 
 /** Returns a label's threshold as log-odds: the margin that its calibrated logit needs over the others, or over 0 in a multi-label task. */
 function thresholdLogOdds(decision: Decision | null, label: number): number {
@@ -186,7 +188,8 @@ export function crossValidated(
     return withProbabilities(decided, evaluator.judge(calibrated, test, rule));
   };
   const judgement = judge('model', logits, asPooled);
-  const metrics = besideWords(judgement, judge('words'), { test, evaluator });
+  const searched = keywordComparison(judgement, prepared.plan.recipe, descriptionsOf(prepared.plan), { test, evaluator });
+  const metrics = { ...besideWords(judgement, judge('words'), { test, evaluator }), ...searched };
   // The linear stage is compared only if every fold has its logits.
   const linear = rowsOf('linear');
   const compared =

@@ -20,6 +20,8 @@ import { linearForm } from '../../../common/options/reading.ts';
 import { outcomeFor, type FineTuning } from '../../../common/schemas/results/kept-model.ts';
 import { linearComparison } from './linear-comparison.ts';
 import { leakageMetrics } from './leakage-result.ts';
+import { keywordComparison } from '../../../ml/training/evaluation/keyword-baseline.ts';
+import { descriptionsOf } from '../../../common/schemas/dp/descriptions.ts';
 
 export type Split = 'validation' | 'test';
 
@@ -98,7 +100,8 @@ export class RunEvaluator {
       discardedAdapter: besideWords(own, discarded, { ...texts, evaluator }).baseline,
     };
     const leaked = leakageMetrics(this.#prepared.leakage.inTest(), own, texts.test);
-    const judgement = { ...own, metrics: { ...own.metrics, ...compared, ...ofDiscarded, ...leaked } };
+    const searched = keywordComparison(own, plan.recipe, descriptionsOf(plan), { ...texts, evaluator });
+    const judgement = { ...own, metrics: { ...own.metrics, ...searched, ...compared, ...ofDiscarded, ...leaked } };
     const { confusion, said, labelSets, probabilities, losses } = judgement;
     const byRow = { said, labelSets, probabilities, losses, discarded };
     if (plan.privacy !== undefined)
