@@ -95,16 +95,18 @@ describe('the prediction table', () => {
     const texts = [
       `${calm} ${'Confused and agitated at night. '.repeat(20)}${calm}`,
       'a '.repeat(66_000),
-      note(1).replace('. C', '.\nC'),
+      note(0).replace('. C', '.\nC'),
+      note(1),
     ];
     const rows = texts.map((text, id) => ({ id, text }));
     const { last } = await predict(write('letters.jsonl', rows), 'letters.csv');
-    expect(last).toMatchObject({ rows: 3, tooLong: 1, truncated: 0, mostTokens: 65_536 });
-    const [long, refused, short] = table('letters.csv');
+    expect(last).toMatchObject({ rows: 4, tooLong: 1, truncated: 0, mostTokens: 65_536 });
+    const [long, refused, short, calmOnly] = table('letters.csv');
     expect(long?.['passage']?.length).toBeLessThan(400);
-    expect(long?.['passage']).toContain(long?.['label'] === 'yes' ? 'Confused' : 'Calm');
+    expect(long?.['passage']).toMatch(long?.['label'] === 'yes' ? /Confused/ : /^$/);
     expect(refused).toMatchObject({ label: '', note: 'not answered: longer than the model can read' });
-    expect(short?.['passage']).toBe('Dr. [NAME] saw the patient on day 1. Calm and sleeping well.');
+    expect(short?.['passage']).toBe('Dr. [NAME] saw the patient on day 0. Confused and agitated at night.');
+    expect(calmOnly).toMatchObject({ label: 'no', passage: '' });
     const alone = await predict(write('alone.jsonl', rows.slice(1, 2)), 'alone.csv');
     expect(alone).toMatchObject({ exitCode: 2, last: { message: expect.stringContaining('65,536 tokens') } });
   });

@@ -22,6 +22,8 @@ const before =
   'no|not|never|neither|nor|without|den(?:y|ies|ied)|negative for|free of|absence of|rather than|prevent|risk of|if|kein(?:e[mnrs]?)?|ohne|nicht|ausschluss|sin|niega';
 const around =
   'ruled out|excluded|unlikely|prophylaxis|prevention|ausgeschlossen|(?:is|are|was|were) (?:absent|negative|not)';
+/** Matches any cue. */
+export const scopeCues = `${around}|${before}|${family}`;
 const [earlier, later] = ['(?: [^ ]+){0,6}?', '(?: [^ ]+){0,10}'];
 const scopes = new RegExp(
   `((?: (?:${before})(?! change | improvement )|${earlier} (?:${around}))(?= )${later})` +

@@ -3,7 +3,8 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { Example } from '../../../data/rows/task-data.ts';
-import { wordLogits } from '../../model/heads/word-head.ts';
+import { wordLogits, type WordHead } from '../../model/heads/word-head.ts';
+import type { WordSource } from '../../model/heads/word-scopes.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodeOptions } from '../batching/encode.ts';
@@ -12,13 +13,16 @@ import { cutIntoWindows, type Window } from '../batching/cut-windows.ts';
 import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
 
-type Reader = {
+export type Reader = {
   readonly definition: Pick<ModelDefinition, 'config' | 'words'>;
   readonly tokenizer: TextTokenizer;
   readonly reading: EncodeOptions;
 };
 
-/** `window` is an index into `windowsOf` the text. `text` is patient data. `start` is its offset in a patient's joined notes. */
+/**
+ * `window` is an index into `windowsOf` the text. `text` is patient data, and is empty if there is no passage. `start` is its offset in a
+ * patient's joined notes.
+ */
 export type DecidingPassage = { readonly window: number; readonly text: string; readonly start?: number };
 
 /** Returns the offset of a window's trimmed source. A plain search could find the same words in another note, under a denial. */
@@ -37,8 +41,22 @@ function startOf(text: string, windows: readonly Window[], place: number): numbe
 
 type Texts = Pick<Example, 'first' | 'second'>;
 
+/**
+ * Adds a window's word-count logits to the model's. A window's own TF-IDF vector has norm 1, but its part of the whole text's vector has a
+ * norm of about 1 / √windows, so they are scaled down by that factor.
+ */
+export function withWordLogits(
+  logits: ArrayLike<number>,
+  words: WordHead | null,
+  source: WordSource,
+  windows: number,
+): number[] {
+  const ofWords = words && wordLogits(words, [source]);
+  return Array.from(logits, (logit, label) => logit + (ofWords?.[label] ?? 0) / Math.sqrt(windows));
+}
+
 /** Returns each window of a text with its own logits. */
-function scoredWindows(
+export function scoredWindows(
   { definition: { config, words }, tokenizer, reading }: Reader,
   texts: Texts,
   windowLogits: Float32Array,
@@ -46,19 +64,24 @@ function scoredWindows(
   const { windows } = cutIntoWindows(texts, tokenizer, config, reading);
   const classes = windowLogits.length / windows.length;
   const logits = windows.map(({ source, wording }, place) => {
-    // A passage's own TF-IDF vector has norm 1, but its part of the whole text's vector has a norm of about 1 / √windows. Its word-count
-    // logits are scaled down by that factor.
-    const ofWords = words && wordLogits(words, [wording === undefined ? source : { note: wording }]);
-    return Array.from(
-      windowLogits.subarray(place * classes, (place + 1) * classes),
-      (logit, own) => logit + (ofWords?.[own] ?? 0) / Math.sqrt(windows.length),
-    );
+    const own = windowLogits.subarray(place * classes, (place + 1) * classes);
+    return withWordLogits(own, words, wording === undefined ? source : { note: wording }, windows.length);
   });
   return { windows, logits };
 }
 
-const leadsOf = (logits: readonly (readonly number[])[], label: number): number[] =>
+export const leadsOf = (logits: readonly (readonly number[])[], label: number): number[] =>
   logits.map((own) => (own[label] ?? 0) - sumOf(own) / own.length);
+
+export function passageAt(
+  { reading }: Reader,
+  whole: string,
+  windows: readonly Window[],
+  window: number,
+): DecidingPassage {
+  const text = expectDefined(windows[window], 'window').source.trim();
+  return { window, text, ...(reading.patientLevel && { start: startOf(whole, windows, window) }) };
+}
 
 /** A text with one window is its own passage. @param windowLogits This text's per-window logits from `ModelSession.predict`. */
 export function decidingPassage(
@@ -68,9 +91,7 @@ export function decidingPassage(
   label: number,
 ): DecidingPassage {
   const { windows, logits } = scoredWindows(reader, texts, windowLogits);
-  const window = predictedClass(leadsOf(logits, label));
-  const text = expectDefined(windows[window], 'window').source.trim();
-  return { window, text, ...(reader.reading.patientLevel && { start: startOf(texts.first, windows, window) }) };
+  return passageAt(reader, texts.first, windows, predictedClass(leadsOf(logits, label)));
 }
 
 /** Returns the passage of each of a text's several labels. They do not compete, so only a label's own logit counts. */

@@ -78,7 +78,7 @@ function textsOfPassage({ read: { text, pair, encoded }, passage }: Labelled): r
 
 /**
  * Attributes a prediction to the words of the passage that determined it. Returns null if attribution is not possible: the model does not
- * predict a single label, or its adapter uses prompt tuning.
+ * predict a single label, its adapter uses prompt tuning, or a long text has no such passage.
  */
 export async function wordsOfCase(model: OpenedModel, given: Case): Promise<DecidingWords | null> {
   const { parameters, labels, session, checkpoint } = model;
@@ -86,6 +86,7 @@ export async function wordsOfCase(model: OpenedModel, given: Case): Promise<Deci
   const prediction = await predicted(model, given);
   if (prediction.kind !== 'label') return null;
   const { read, label, probabilities, passage } = prediction;
+  if (passage.text === '' && read.encoded.windows !== undefined) return null;
   const tokenizer = checkpoint.tokenizer();
   const windows = windowsOf(read.encoded);
   const window = expectDefined(windows[passage.window], 'window');

@@ -29,6 +29,7 @@ import {
   type Survey,
 } from './new-rows.ts';
 import type { Case } from '../../../ml/tasks/task-kind.ts';
+import { absentLabel } from '../../../ml/training/attribution/denial.ts';
 import { answerCases, readCases, type Prediction } from './predict-texts.ts';
 import { expectTexts, type Predictor } from './predictor.ts';
 import { containsLines } from './saved-lines.ts';
@@ -167,6 +168,8 @@ async function modelToResume(
 ): Promise<Predictor> {
   const own = { ...job.model, dispose: async () => {} };
   const { linesOf } = tableFor(own, job);
+  const absent = absentLabel(own.labels, own.decision);
+  const hasStablePassage = (said: Prediction): boolean => said.kind === 'label' && said.label !== absent;
   const reproduces = async (model: Predictor): Promise<boolean> => {
     // The allowance covers the header, and the notes on rows without a prediction, which are not compared.
     let [rows, maxBytes] = [0, 1_000_000];
@@ -174,8 +177,14 @@ async function modelToResume(
       rows += piece.length;
       if (read === null || rows > (table.counted?.tally.rows ?? 0)) break;
       const answers = await answerCases(model, read, signal);
+      // The passage for "no" can change with rounding and between releases, so other labels are compared if there are any.
+      const hasOthers = answers.some(hasStablePassage);
       const computed = answers
-        .flatMap((said, at) => ('read' in said ? linesOf(expectDefined(piece[at], 'row'), said).map(writer.line) : []))
+        .flatMap((said, at) =>
+          'read' in said && (!hasOthers || hasStablePassage(said))
+            ? linesOf(expectDefined(piece[at], 'row'), said).map(writer.line)
+            : [],
+        )
         .join('');
       maxBytes += 2 * Buffer.byteLength(computed) + 1000 * piece.length;
       if (computed === '') continue;

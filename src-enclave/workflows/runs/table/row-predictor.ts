@@ -95,7 +95,7 @@ function locate(passage: string, { text, pair }: Case): PredictionDetails['passa
   const isInPair = pair !== null && pair.includes(passage);
   const whole = isInPair ? pair : text;
   const start = whole.indexOf(passage);
-  if (start < 0) return undefined;
+  if (passage === '' || start < 0) return undefined;
   return { field: isInPair ? 'second' : 'first', start, end: start + passage.length, textLength: whole.length };
 }
 

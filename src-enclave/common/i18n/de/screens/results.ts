@@ -89,7 +89,7 @@ export const results: Translation<typeof english> = {
     quoted: '„{{word}}“',
     against: 'Wörter, die gegen diese Vorhersage sprechen: {{words}}.',
     key: 'Durchgezogen unterstrichene Wörter sprechen für die Vorhersage, gestrichelte dagegen. Je kräftiger die Farbe, desto größer der Einfluss.',
-    none: 'Für dieses Modell lassen sich die einflussreichsten Wörter nicht ermitteln.',
+    none: 'Für diese Vorhersage lassen sich die einflussreichsten Wörter nicht ermitteln.',
   },
   cases: {
     title: 'Vorhersagen für eine neue Datei',

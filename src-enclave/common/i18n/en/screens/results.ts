@@ -81,7 +81,7 @@ export const results = {
     quoted: '“{{word}}”',
     against: 'Words against this prediction: {{words}}.',
     key: 'A solid underline supports the prediction, and a dashed underline opposes it. A stronger colour means more influence.',
-    none: 'The most influential words cannot be determined for this model.',
+    none: 'The most influential words cannot be determined for this prediction.',
   },
   cases: {
     title: 'Predict for a new file',
