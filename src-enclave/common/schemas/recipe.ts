@@ -33,6 +33,7 @@ const splitLinearSchema = linearTermsSchema.pick({ words: true, revision: true, 
   keywords: keywordsSchema.optional(),
   usesAllRows: linearTermsSchema.shape.usesAllRows,
   hasIntercepts: linearTermsSchema.shape.hasIntercepts,
+  hasCharBaseline: linearTermsSchema.shape.hasCharBaseline,
   /** The planned epochs of fine-tuning, divided by the number of rounds. */
   epochs: z.number().positive().max(1e6),
   /** The hyperparameters that the server adapts to the rows and to the result of the linear stage. */

@@ -28,11 +28,12 @@ export const hasOptionalParts = ({ revision }: Revised): boolean => revision ===
 
 /**
  * The linear models: the encoder's head, a second head that starts from the labels' descriptions, naive-Bayes-weighted words,
- * naive-Bayes-weighted character n-grams, the overlap of a pair's texts, and plain TF-IDF of words.
+ * naive-Bayes-weighted character n-grams, the overlap of a pair's texts, and plain TF-IDF of words and of character n-grams.
  */
-export const linearParts = ['head', 'described', 'words', 'chars', 'overlap', 'baseline'] as const;
+export const linearParts = ['head', 'described', 'words', 'chars', 'overlap', 'baseline', 'baselineChars'] as const;
 export type LinearPart = (typeof linearParts)[number];
 export const isHead = (part: LinearPart) => part === 'head' || part === 'described';
+export const isPlainTfIdf = (part: LinearPart) => part === 'baseline' || part === 'baselineChars';
 
 const kinds = z.array(z.enum(['words', 'chars'])).max(2);
 /** With two classes the models have a single logit, and this is the index of the class that it scores. Null otherwise. */
@@ -104,6 +105,8 @@ export const linearTermsSchema = z.strictObject({
   usesAllRows: z.literal(true).optional(),
   /** True if each hospital adds an intercept of its own to the logits in all losses (ml/training/linear/site-intercepts.ts). */
   hasIntercepts: z.literal(true).optional(),
+  /** True if the word-count baseline weighs all character n-grams as well as all words (ml/training/linear/fit-baseline.ts). */
+  hasCharBaseline: z.literal(true).optional(),
   /** True if the linear extractor takes the sum `cues`. */
   countsCues: z.literal(true).optional(),
   /** True if the linear extractor takes the sums `traits`, `checks` and `assertions`, and has terms for traits, assertions and codes. */

@@ -23,4 +23,5 @@ export const linearTaskOf = (
   headTensors,
   revision: linear.revision,
   hasIntercepts: linear.hasIntercepts,
+  hasCharBaseline: linear.hasCharBaseline,
 });

@@ -5,7 +5,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import { deltaFor, fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { TrainingNumber, Recipe } from '../../common/schemas/recipe.ts';
-import { hasOffsets, specOf, supports, generatesText } from '../../common/schemas/tasks/index.ts';
+import { hasLabelSets, hasOffsets, specOf, supports, generatesText } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { extractorRevision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
@@ -16,6 +16,7 @@ import { minBatch, steppingPlan } from '../training/federated/stepping-plan.ts';
 import { linearSumBytes } from './linear-size.ts';
 import { planTuning } from '../training/linear/tuning-plan.ts';
 import { scaledRates, trainingRecipe } from '../training/scale-to-dataset.ts';
+import { baselineTerms } from '../training/linear/fit-baseline.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
 import { askedFrozenLayers, statedSettings } from './recipe.ts';
@@ -280,6 +281,7 @@ function linearStageOf(
     words,
     ...revised,
     ...interceptTerms(recipe),
+    ...(words && baselineTerms(recipe.labels, hasLabelSets(recipe.task))),
     usesAllRows: true,
     ...(factor > 1 && { tuningFactor: factor }),
     ...(isFinal && { isFinal }),

@@ -4,9 +4,10 @@
 import { tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import { policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
 import { passesOf, type TrainingNumber, type Recipe } from '../../common/schemas/recipe.ts';
-import { isGenerative } from '../../common/schemas/tasks/index.ts';
+import { hasLabelSets, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
+import { baselineTerms } from '../training/linear/fit-baseline.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
 import { scaledRates, trainingRecipe, type TrainingNumbers } from '../training/scale-to-dataset.ts';
 import type { DataFacts, RecipeOptions } from './facts.ts';
@@ -38,11 +39,13 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
   const numbers = data && splitNumbers(tuned, open, { rows: data.rows, isLong: data.isLong, rounds, ampleSteps });
   const epochs = numbers ? numbers.epochs / rounds : recipe.epochs;
   const factor = tuningFactor(options);
+  // Exact words would undo the noise on the hidden states.
+  const words = headFirst.words && split.noise === 0;
   const linear = {
-    // Exact words would undo the noise on the hidden states.
-    words: headFirst.words && split.noise === 0,
+    words,
     revision: revisionFor(recipe.labels),
     ...interceptTerms(recipe),
+    ...(words && baselineTerms(recipe.labels, hasLabelSets(recipe.task))),
     usesAllRows: true,
     ...(factor > 1 && { tuningFactor: factor }),
     epochs,

@@ -41,7 +41,7 @@ const messageBytes = ({ hospitals }: StudyTerms): number => 1500 + 600 * hospita
 /** Includes the choice and publication of a complete model after each round. */
 function linearTraffic(
   terms: StudyTerms,
-  { words: hasWords, maxBytes, revision }: LinearTerms,
+  { words: hasWords, maxBytes, revision, hasCharBaseline }: LinearTerms,
   { rows, tokens, width }: Extent,
 ): Traffic {
   const { recipe, rounds, adapterBytes } = decodeTerms(terms);
@@ -67,6 +67,7 @@ function linearTraffic(
     chars: weighted(chars),
     overlap: overlapWidth,
     baseline: words,
+    baselineChars: hasCharBaseline ? chars : 0,
   };
   if (isForManyLabels({ revision })) {
     // This is an upper bound, because the number of terms that each label selects is not known in advance.

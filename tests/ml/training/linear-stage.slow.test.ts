@@ -145,6 +145,23 @@ describe('the word-count baseline', () => {
     expect((await judged(pairs))?.accuracy).toBe(1);
   });
 
+  it('weighs the parts of words that are too rare for the vocabulary', async () => {
+    const drugs = linearRows(shapes.binary, 300).map((text, row) => ({
+      ...text,
+      source: [`given ${row}${classOf(text) === 1 ? 'mycin' : 'statin'}`],
+    }));
+    expect((await judged(drugs))?.accuracy).toBe(1);
+  });
+
+  it('does not depend on the tokens, or on whether the model reads statements', async () => {
+    const rows = linearRows(shapes.binary, 300).map((text, row) => ({
+      ...text,
+      source: [`${row % 3 === 0 ? 'Family history' : 'Findings'}:\n- pale\n- ${text.source?.[0]}`],
+    }));
+    const ofOther = rows.map((text, row) => ({ ...text, ids: [7 * row, 1], hasStatements: true as const }));
+    expect(await judged(ofOther)).toEqual(await judged(rows));
+  });
+
   it('flags rows even if it has learned nothing', async () => {
     const alike = linearRows(shapes.binary, 300).map((text) => ({ ...text, source: ['the same letter'] }));
     expect((await judged(alike))?.finding?.sensitivity?.value).toBe(1);

@@ -175,7 +175,7 @@ export const methods = {
   within:
     'Die AUROC innerhalb der Krankenhäuser (van Klaveren et al. 2014) ist das Mittel ihrer exakten AUROCs, gewichtet mit Positiven × Negativen, jeweils auf ein Vielfaches von {{step}} aufgerundet. Etwaige Differenzen darin sind gepaart (Zou und Donner 2008).',
   tunedBaseline:
-    'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF). Eine Kreuzvalidierung wählte zwischen einfachen Wörtern und einer Mischung der Wortmodelle der linearen Stufe.',
+    'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF). Eine Kreuzvalidierung wählte zwischen einfachem TF-IDF und einer Mischung der Wortmodelle der linearen Stufe.',
   textMeasures:
     'Die Perplexität wurde an allen Testdokumenten berechnet. Kennzahlen für generierten Text beruhen auf der in den Tabellen genannten Zahl von Antworten.',
   baseline: 'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF).',

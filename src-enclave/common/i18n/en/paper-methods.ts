@@ -166,7 +166,7 @@ export const methods = {
   within:
     'The AUROC within hospitals (van Klaveren et al. 2014) is the mean of the hospitals’ exact AUROCs, weighted by positives × negatives, each rounded up to a multiple of {{step}}. Any differences in it are paired (Zou and Donner 2008).',
   tunedBaseline:
-    'The baseline was a logistic regression on word counts (TF-IDF). Cross-validation chose between plain words and a blend of the linear stage’s word models.',
+    'The baseline was a logistic regression on word counts (TF-IDF). Cross-validation chose between plain TF-IDF and a blend of the linear stage’s word models.',
   textMeasures:
     'Perplexity was computed on all test documents. Any measures of generated text were computed on the number of responses that the tables state.',
   baseline: 'The baseline was a logistic regression on word counts (TF-IDF).',

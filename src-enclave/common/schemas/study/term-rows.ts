@@ -296,7 +296,7 @@ const thresholdRule = ({ targetSensitivity: target, labels }: StudyTerms['recipe
   target !== undefined && sentence('terms.linear.target', { target, label: labels[positiveByName(labels)] });
 
 function linearStage(
-  { words, isFinal, revision, maxServerRate, hasIntercepts }: LinearTerms,
+  { words, isFinal, revision, maxServerRate, hasIntercepts, hasCharBaseline }: LinearTerms,
   recipe: StudyTerms['recipe'],
   isInRounds: boolean,
 ): Sentence {
@@ -305,6 +305,7 @@ function linearStage(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
     describedLabels && hasOptionalParts({ revision }) && sentence('terms.linear.described'),
     words && hasPair(task) && hasOptionalParts({ revision }) && sentence('terms.linear.overlap'),
+    hasCharBaseline && sentence('terms.linear.charBaseline'),
     words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
     isFinal ? sentence('terms.linear.isFinal') : thenTuned({ revision }, recipe),
     hasIntercepts && sentence('terms.linear.intercepts'),

@@ -1,13 +1,15 @@
 // The word-count baseline that a result is compared with: TF-IDF and logistic regression with its own threshold, evaluated on the model's
 // test set. The baseline of a generative extractor is the linear extractor.
 
+import { crc32 } from 'node:zlib';
 import { withoutDetails, withPositiveLabel } from '../../../common/schemas/results/case-figures.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import { revisionFor } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { Judgement, Evaluator } from './evaluation.ts';
-import { fitBaseline, type Baseline } from '../linear/fit-baseline.ts';
+import { baselineTerms, fitBaseline, type Baseline } from '../linear/fit-baseline.ts';
 import type { ProgressOptions } from '../linear/site.ts';
+import { folds } from '../linear/sums.ts';
 import { LinearSite } from '../linear/text-site.ts';
 import { pairedAurocOf, pairedWith, type Predicted } from './paired.ts';
 import { wordLogits } from '../../model/heads/word-head.ts';
@@ -20,7 +22,7 @@ type Rows = {
   readonly train: readonly EncodedText[];
   readonly test: readonly EncodedText[];
   readonly evaluator: Evaluator;
-  /** The baseline of the linear stage. Without it, one is fitted on `train`. */
+  /** The baseline of a study's linear stage. Without it, one is fitted on `train`. */
   readonly baseline?: Baseline | null | undefined;
 };
 
@@ -50,25 +52,49 @@ export function besideWords(
 }
 
 /**
- * Fits the word-count baseline on these training rows alone. It is never saved, so identifiers are not redacted from its vocabulary.
+ * Removes what the base model has decided about a row, so that every model is compared with the same baseline. A single text is always
+ * read as statements, and a row's fold follows from its text instead of its tokens.
+ */
+function withoutModel({ target, source = [], person }: EncodedText): EncodedText {
+  return {
+    ids: [],
+    typeIds: [],
+    target,
+    source,
+    fold: crc32(person ?? source.join('\n')) % folds,
+    ...(source.length === 1 && { hasStatements: true }),
+    ...(person !== undefined && { person }),
+  };
+}
+
+type Scored = Pick<Baseline, 'decision'> & { readonly logits: readonly Float64Array[] };
+
+const scored = ({ words, decision }: Baseline, texts: readonly EncodedText[]): Scored => ({
+  logits: texts.map((text) => wordLogits(words, sourceOf(text))),
+  decision,
+});
+
+/**
+ * Fits the word-count baseline on these training rows alone, and scores the test rows. It is never saved, so identifiers are not redacted
+ * from its vocabulary.
  * @throws Failure cancelled.
  */
-export async function fitOwnBaseline(
-  { train, evaluator }: Pick<Rows, 'train' | 'evaluator'>,
+export async function scoreOwnBaseline(
+  { train, test, evaluator }: Omit<Rows, 'baseline'>,
   progress: ProgressOptions,
-): Promise<Baseline> {
+): Promise<Scored> {
+  const isMultiLabel = train[0]?.target.kind === 'labels';
   const task = {
     ...evaluator,
     revision: revisionFor(evaluator.labels),
     isPair: train[0]?.source?.length === 2,
-    isMultiLabel: train[0]?.target.kind === 'labels',
+    isMultiLabel,
+    ...baselineTerms(evaluator.labels, isMultiLabel),
   };
-  const site = new LinearSite({ ...task, classes: task.labels.length, train, keepsIdentifiers: true });
-  return await site.run(fitBaseline(task), progress);
+  const rows = train.map(withoutModel);
+  const site = new LinearSite({ ...task, classes: task.labels.length, train: rows, keepsIdentifiers: true });
+  return scored(await site.run(fitBaseline(task), progress), test.map(withoutModel));
 }
-
-export const baselineLogits = ({ words }: Baseline, texts: readonly EncodedText[]): readonly Float64Array[] =>
-  texts.map((text) => wordLogits(words, sourceOf(text)));
 
 /** Evaluates the baseline on the test rows. Returns null for a task that has none. @throws Failure cancelled. */
 export async function judgeWords(rows: Rows, progress: ProgressOptions): Promise<Judgement | null> {
@@ -77,8 +103,9 @@ export async function judgeWords(rows: Rows, progress: ProgressOptions): Promise
   if (form && evaluator.judgeLinear)
     return await evaluator.judgeLinear(await fitAtSite(form, train, progress), test, progress);
   const canFit = evaluator.labels.length > 1 && train[0]?.source !== undefined;
-  const baseline = rows.baseline ?? (canFit ? await fitOwnBaseline(rows, progress) : null);
-  return baseline && evaluator.judge(baselineLogits(baseline, test), test, baseline.decision);
+  if (!rows.baseline && !canFit) return null;
+  const { logits, decision } = rows.baseline ? scored(rows.baseline, test) : await scoreOwnBaseline(rows, progress);
+  return evaluator.judge(logits, test, decision);
 }
 
 /** Adds the baseline's metrics to the model's, if there is a baseline. @throws Failure cancelled. */

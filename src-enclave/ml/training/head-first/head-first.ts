@@ -62,12 +62,13 @@ async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Ev
     describedLabels: inputs.described?.describedLabels,
     start,
     headTensors: [...headParameterNames],
+    omitsBaseline: true,
     revision,
   };
   const initial = splitParameters(layout, frozen.initial);
   const stage = await site.run(fitLinearStage(task, initial, inputs.countsWords), inputs);
   const learnedOf = ({ model, facts: { isTuned } }: KeptModel): Learned => ({
-    ...asLearned(frozen, { ...model, baseline: stage.baseline }, inputs),
+    ...asLearned(frozen, { ...model, baseline: null }, inputs),
     isTuned,
   });
   const plan = planTuning(settings, stage.facts);

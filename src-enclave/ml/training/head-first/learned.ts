@@ -16,7 +16,7 @@ export type Learned = {
   readonly words: WordHead | null;
   /** The calibration and thresholds, fitted on rows that the model was not trained on. */
   readonly decision: Decision | null;
-  /** The TF-IDF baseline of the same training rows, or null if no words were counted. */
+  /** The TF-IDF baseline that a study fitted with the model. It is null at a single site, and if no words were counted. */
   readonly baseline: Baseline | null;
   /** True if more than the head was trained and kept. */
   readonly isTuned: boolean;

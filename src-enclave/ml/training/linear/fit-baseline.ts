@@ -1,5 +1,5 @@
-// The word-count baseline. Cross-validation chooses between plain TF-IDF of words and a blend of the linear stage's other word models, and
-// fits their scale. The baseline therefore has everything that the linear stage has, except the language model.
+// The word-count baseline. Cross-validation chooses between a blend of plain TF-IDF of words and of character n-grams, and a blend of the
+// linear stage's word models. The baseline therefore has everything that the linear stage has, except the language model.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { selectablePoints, type Decision, type OperatingPoint } from '../../../common/schemas/results/decision.ts';
@@ -19,7 +19,19 @@ export type Baseline = { readonly words: WordHead; readonly decision: Decision |
 type Task = Pick<Evaluator, 'labels' | 'fitHistograms'> &
   Pick<PartsOptions, 'isMultiLabel' | 'revision' | 'hasFewSums' | 'hasIntercepts'> & {
     readonly isPair?: boolean | undefined;
+    readonly hasCharBaseline?: boolean | undefined;
   };
+
+/**
+ * All character n-grams are weighed only if there are two classes. Every further output would add as much time and traffic again, and tasks
+ * with many classes gained nothing clear.
+ */
+export const baselineTerms = (labels: readonly string[], isMultiLabel: boolean) =>
+  labels.length === 2 && !isMultiLabel && ({ hasCharBaseline: true } as const);
+
+/** Returns the models of plain TF-IDF, which only the baseline uses. */
+export const plainPartsOf = (task: Task): readonly LinearPart[] =>
+  task.hasCharBaseline && hasOptionalParts(task) ? ['baseline', 'baselineChars'] : ['baseline'];
 
 /** Returns the word models that a blend can use. */
 export const wordPartsOf = (task: Task): readonly LinearPart[] =>
@@ -27,7 +39,7 @@ export const wordPartsOf = (task: Task): readonly LinearPart[] =>
 
 /** A recipe without optional parts, such as that for many labels, has no candidates and keeps plain TF-IDF. */
 const candidatesOf = (task: Task): readonly (readonly LinearPart[])[] =>
-  hasOptionalParts(task) ? [['baseline'], wordPartsOf(task)] : [];
+  hasOptionalParts(task) ? [plainPartsOf(task), wordPartsOf(task)] : [];
 
 /** Returns the blends to fit for `chooseBaseline`. The linear stage fits them in the same sums as its own. */
 export const baselinePriors = (task: Task, fitted: FittedParts): readonly BlendPrior[] =>
@@ -76,11 +88,11 @@ export function chooseBaseline(
   };
 }
 
-/** Fits the baseline by itself, for runs that have no linear stage. */
+/** Fits the baseline by itself, without a language model. */
 export function* fitBaseline(task: Task): Fit<Baseline> {
   const isTuned = hasOptionalParts(task);
   const hasFolds = isTuned || task.isMultiLabel;
-  const parts = [...(isTuned ? wordPartsOf(task) : []), 'baseline'] as const;
+  const parts = [...(isTuned ? wordPartsOf(task) : []), ...plainPartsOf(task)];
   const fitted = yield* fitParts({ ...task, classes: task.labels.length, parts, width: 0, hasFolds });
   const { heldOut } = outOfFold(fitted, task);
   const blends = isTuned ? yield* fitBlends(heldOut, baselinePriors(task, fitted), task) : [];

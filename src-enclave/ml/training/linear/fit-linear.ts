@@ -16,7 +16,7 @@ import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { fitExtractor } from '../fields/fit-extractor.ts';
 import { tuningConstants, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
-import { baselinePriors, chooseBaseline, wordPartsOf, type Baseline } from './fit-baseline.ts';
+import { baselinePriors, chooseBaseline, plainPartsOf, wordPartsOf, type Baseline } from './fit-baseline.ts';
 import { asWordHead, headOf, outOfFold, plus, unblend, withHead, withScales } from './saved-form.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
 import { onlyKeywords, startThreshold, type DescriptionStart } from '../head-first/description-start.ts';
@@ -63,6 +63,10 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
     readonly describedLabels?: readonly string[] | undefined;
     /** Set if the model reads the keywords of those descriptions. */
     readonly start?: DescriptionStart | undefined;
+    /** True if the baseline weighs all character n-grams too. */
+    readonly hasCharBaseline?: boolean | undefined;
+    /** True at a single site, which fits its baseline apart from the model (../evaluation/baseline.ts). */
+    readonly omitsBaseline?: boolean;
     /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */
     readonly headTensors: readonly string[];
     /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
@@ -78,7 +82,7 @@ const costOfWords = 2;
 const costOfBlending = Number(process.env['COST'] ?? 4);
 
 export type LinearStage = KeptModel & {
-  /** The TF-IDF baseline, or null if no words were counted. */
+  /** The TF-IDF baseline, or null if it is omitted or no words were counted. */
   readonly baseline: Baseline | null;
   /**
    * The parameters that fine-tuning starts from: the adapter with the fitted head, or the initial adapter if that head barely beats the
@@ -125,7 +129,8 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const keywordStart = task.start && { ...task.start, head: Float32Array.from(initialValues.flatMap(({ values }) => [...values])) };
   const heads: readonly LinearPart[] = described ? ['head', 'described'] : ['head'];
   const ofWords = countsWords ? wordPartsOf(task) : [];
-  const parts: readonly LinearPart[] = [...heads, ...ofWords, ...(countsWords ? (['baseline'] as const) : [])];
+  const hasBaseline = countsWords && !task.omitsBaseline;
+  const parts: readonly LinearPart[] = [...heads, ...ofWords, ...(hasBaseline ? plainPartsOf(task) : [])];
   const fitted = yield* fitParts({
     ...task,
     classes: task.labels.length,
@@ -146,14 +151,14 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
       priorFor(names, name === 'described' && keywordStart ? 1 - 1 / names.length : 1),
     ),
   );
-  const ofCandidates = countsWords ? baselinePriors(task, fitted) : [];
+  const ofCandidates = hasBaseline ? baselinePriors(task, fitted) : [];
   // The hospitals' intercepts lower the loss by themselves, so a model must beat the blend of nothing else.
   const ofNothing = task.hasIntercepts ? [priorFor([])] : [];
   const ofStart = keywordStart && trustsDescriptions(keywordStart, fitted) ? [{ centre: meanOf(['described'], 0), precision: null }] : [];
   const blends = [...(yield* fitBlends(heldOut, [...ofHeads, ...ofCandidates, ...ofNothing, ...ofStart], task))];
   const unblended = ofStart.length > 0 ? blends.pop() : undefined;
   const priorLoss = task.hasIntercepts ? expectDefined(blends.pop(), 'blend').loss : pooledLoss;
-  const baseline = countsWords ? chooseBaseline(task, fitted, blends.slice(ofHeads.length)) : null;
+  const baseline = hasBaseline ? chooseBaseline(task, fitted, blends.slice(ofHeads.length)) : null;
   const chosen = bestHead(heads, blends, countsWords);
   const hasFewLabels = unblended !== undefined && unblended.loss < chosen.loss + costOfBlending;
   const { name: keptHead, headOnly, best } = hasFewLabels ? { name: 'described' as const, headOnly: unblended, best: unblended } : chosen;

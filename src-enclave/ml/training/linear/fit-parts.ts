@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { vectorOf, type NamedTensor } from '../../../common/base/named-tensors.ts';
-import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
+import { isForManyLabels, isPlainTfIdf } from '../../../common/wire/linear-sums.ts';
 import { overlapWidth } from '../../model/heads/word-head.ts';
 import { aroundDescriptions } from './described-prior.ts';
 import { finerRounding } from './finer-rounding.ts';
@@ -52,10 +52,10 @@ function* describeParts(options: PartsOptions, facts: RowFacts): Fit<readonly Pa
     if (name === 'overlap')
       return { name, vocabulary: null, width: overlapWidth, units: units.terms, ...weighted(undefined) };
     const isOwn = ({ kind }: KindVocabulary): boolean => kind === kindOf(name);
-    const vocabulary = expectDefined((name === 'baseline' ? vocabularies : weighed).find(isOwn), 'vocabulary');
-    const own = factors[weighed.findIndex(isOwn)]?.map((one) => (name === 'baseline' ? one.baseline : one.ratios));
+    const vocabulary = expectDefined((isPlainTfIdf(name) ? vocabularies : weighed).find(isOwn), 'vocabulary');
+    const own = factors[weighed.findIndex(isOwn)]?.map((one) => (isPlainTfIdf(name) ? one.baseline : one.ratios));
     const part = { name, vocabulary, width: vocabulary.terms.length, units: units.terms, ...weighted(own) };
-    if (!own || name === 'baseline' || !options.isCompressed || !options.hasFolds) return part;
+    if (!own || isPlainTfIdf(name) || !options.isCompressed || !options.hasFolds) return part;
     return { ...part, cells: vectorOf(cellsInUse(own, part.width, outputCount(outputs))) };
   });
 }

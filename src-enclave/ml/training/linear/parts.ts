@@ -31,6 +31,7 @@ export const settings = {
   chars: { penalty: 0.05, maxEvaluations: 10 },
   overlap: { penalty: 0.01, maxEvaluations: 24 },
   baseline: { penalty: 0.05, maxEvaluations: 24 },
+  baselineChars: { penalty: 0.3, maxEvaluations: 10 },
 };
 
 /** The limit on evaluations if the hospitals take turns being online. With eight, the head learned nothing of the sample letters. */
@@ -125,7 +126,8 @@ export type RowFacts = Pick<FittedParts, 'outputs' | 'counts' | 'matched'> & {
   readonly headRescaling: (count: number) => Rescaling;
 };
 
-export const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : part === 'described' ? 'head' : part);
+export const kindOf = (part: LinearPart) =>
+  part === 'baseline' ? 'words' : part === 'baselineChars' ? 'chars' : part === 'described' ? 'head' : part;
 
 export function* describeRows(options: PartsOptions): Fit<RowFacts> {
   const { classes, isMultiLabel, width, labels: names = [], minPeople = minTermPeople } = options;

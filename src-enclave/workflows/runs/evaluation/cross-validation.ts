@@ -5,7 +5,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
-import { baselineLogits, besideWords, fitOwnBaseline } from '../../../ml/training/evaluation/baseline.ts';
+import { besideWords, scoreOwnBaseline } from '../../../ml/training/evaluation/baseline.ts';
 import { logOdds, thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { Evaluation, Judgement } from '../../../ml/training/evaluation/evaluation.ts';
@@ -99,12 +99,12 @@ export async function* crossValidate(
       toEvent,
     });
     const learned = yield* trainCentralised(context, { train, validation: [], tune, settings });
-    const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onHeartbeat }));
+    const baseline = await scoreOwnBaseline({ train, test, evaluator }, { signal, onHeartbeat });
     const linear = learned.linear ?? (learned.isTuned ? undefined : learned);
     state.folds.push({
       linear: linear && comparable(prepared, await linear.logits(test), test, linear.decision),
       model: comparable(prepared, await learned.logits(test), test, learned.decision),
-      words: comparable(prepared, baselineLogits(baseline, test), test, baseline.decision),
+      words: comparable(prepared, baseline.logits, test, baseline.decision),
       thresholds: Float32Array.from(
         [learned, baseline, linear].flatMap((one) =>
           evaluator.labels.map((_, label) => thresholdLogOdds(one?.decision ?? null, label)),
