@@ -176,7 +176,7 @@ export const methods = {
   within:
     'Die AUROC innerhalb der Krankenhäuser (van Klaveren et al. 2014) ist das Mittel ihrer exakten AUROCs, gewichtet mit Positiven × Negativen, jeweils auf ein Vielfaches von {{step}} aufgerundet. Etwaige Differenzen darin sind gepaart (Zou und Donner 2008).',
   tunedBaseline:
-    'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF). Eine Kreuzvalidierung wählte zwischen einfachen Wörtern und einer Mischung der Wortmodelle der linearen Stufe.',
+    'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF). Eine Kreuzvalidierung wählte zwischen einfachem TF-IDF und einer Mischung der Wortmodelle der linearen Stufe.',
   textMeasures:
     'Die Perplexität wurde an allen Testdokumenten berechnet. Kennzahlen für generierten Text beruhen auf der in den Tabellen genannten Zahl von Antworten.',
   keywordBaseline: 'Die Stichwortsuche gab einem Text jedes Label, dessen Beschreibung er erwähnte, sofern Regeln nach Art von ConText die Erwähnung nicht als verneint, hypothetisch oder auf Angehörige bezogen einstuften.',

@@ -296,7 +296,7 @@ const thresholdRule = ({ targetSensitivity: target, labels }: StudyTerms['recipe
   target !== undefined && sentence('terms.linear.target', { target, label: labels[positiveByName(labels)] });
 
 function linearStage(
-  { words, isFinal, revision, maxServerRate, hasIntercepts }: LinearTerms,
+  { words, isFinal, revision, maxServerRate, hasIntercepts, hasCharBaseline }: LinearTerms,
   recipe: StudyTerms['recipe'],
   isInRounds: boolean,
 ): Sentence {
@@ -306,6 +306,7 @@ function linearStage(
     describedLabels && hasOptionalParts({ revision }) && sentence('terms.linear.described'),
     recipe.keywords && sentence('terms.linear.keywords'),
     words && hasPair(task) && hasOptionalParts({ revision }) && sentence('terms.linear.overlap'),
+    hasCharBaseline && sentence('terms.linear.charBaseline'),
     words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
     isFinal ? sentence('terms.linear.isFinal') : thenTuned({ revision }, recipe),
     hasIntercepts && sentence('terms.linear.intercepts'),
