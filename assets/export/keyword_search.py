@@ -15,7 +15,7 @@ AFFIRMED, PAST, UNCERTAIN, DENIED = STATUSES = range(4)
 TOKEN = r"[\u3400-\u9fff]|[^\W_\u3400-\u9fff]+|[,;?]"
 SUFFIX = r"(?<=.{4})(?:ations?|atous|it(?:y|ies)|ies|ing|ions?|ive|o?us|ias?|ic|ism|al|e[dn]|[aeio]s|(?<!s)s|[aeioy])$"
 FILLERS = {"a", "an", "the", "by", "of", "in", "with", "and", "to"}
-MAX_GAP, MIN_COMPOUND_PART, CUE_REACH = 8, 5, 30
+MAX_GAP, MIN_COMPOUND_PART, CUE_REACH = 16, 5, 30
 
 
 def any_of(*patterns: str) -> str:
@@ -28,7 +28,7 @@ CLAUSE_START = any_of(
 )
 RELATIVE = any_of(
     "(?:grand)?(?:mother|father|parent)s?|(?:sister|brother|sibling|aunt|uncle|cousin|relative)s?",
-    "family|fhx?|mutter|vater|familienanamnese|madre|padre|familiares",
+    "family (?:history|members?|has|have)|fhx?|mutter|vater|familienanamnese|madre|padre|familiares",
 )
 DENIAL = any_of(
     "no|never|neither|nor|den(?:y|ies|ied)|negative for|free of|clear of|absence of|resolution of|rather than",
@@ -41,7 +41,7 @@ SHORT_DENIAL = any_of("not|without|ohne|nicht|sin")
 LATER_DENIAL = any_of(
     "ruled out|excluded|unlikely|negative|resolved|absent|prophylaxis|prevention|ausgeschlossen|descartad[oa]",
     "not (?:seen|identified|present|found|detected|observed|visible|evident|confirmed|demonstrated|appreciated)",
-    "(?:no|none|nil)(?= $)|in (?:his|her|your|the|a) (?:[^ ]+ ){0,2}" + RELATIVE,
+    "(?:no|none|nil)(?= $)|in (?:his|her|your|the|a) (?:[^ ]+ ){0,2}(?:family|" + RELATIVE + ")",
 )
 HEDGE = any_of(
     "possibl[ey]|suspected|suspicio(?:n|us)|concern(?:ing)? for|question(?:able)?|query|differential|may|might|could",

@@ -18,7 +18,7 @@ const tokenPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+|[,;?]
 const suffix = /(?<=.{4})(?:ations?|atous|it(?:y|ies)|ies|ing|ions?|ive|o?us|ias?|ic|ism|al|e[dn]|[aeio]s|(?<!s)s|[aeioy])$/u;
 const fillers = new Set(['a', 'an', 'the', 'by', 'of', 'in', 'with', 'and', 'to']);
 /** The words of a phrase may come in any order, with this many others between them. */
-const maxGap = 8;
+const maxGap = 16;
 /** A word also matches as the end of a compound, such as "bronchopneumonia". Prefixes that reverse it, such as "non", are shorter. */
 const minCompoundPart = 5;
 

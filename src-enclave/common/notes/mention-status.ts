@@ -14,7 +14,7 @@ const clauseStart = anyOf(
 );
 const relative = anyOf(
   '(?:grand)?(?:mother|father|parent)s?|(?:sister|brother|sibling|aunt|uncle|cousin|relative)s?',
-  'family|fhx?|mutter|vater|familienanamnese|madre|padre|familiares',
+  'family (?:history|members?|has|have)|fhx?|mutter|vater|familienanamnese|madre|padre|familiares',
 );
 const denial = anyOf(
   'no|never|neither|nor|den(?:y|ies|ied)|negative for|free of|clear of|absence of|resolution of|rather than',
@@ -28,7 +28,7 @@ const shortDenial = anyOf('not|without|ohne|nicht|sin');
 const laterDenial = anyOf(
   'ruled out|excluded|unlikely|negative|resolved|absent|prophylaxis|prevention|ausgeschlossen|descartad[oa]',
   'not (?:seen|identified|present|found|detected|observed|visible|evident|confirmed|demonstrated|appreciated)',
-  `(?:no|none|nil)(?= $)|in (?:his|her|your|the|a) (?:[^ ]+ ){0,2}${relative}`,
+  `(?:no|none|nil)(?= $)|in (?:his|her|your|the|a) (?:[^ ]+ ){0,2}(?:family|${relative})`,
 );
 const hedge = anyOf(
   'possibl[ey]|suspected|suspicio(?:n|us)|concern(?:ing)? for|question(?:able)?|query|differential|may|might|could',

@@ -1,6 +1,7 @@
 // Finds the passage for a label that says that a finding is absent. Most sentences of a letter speak for that label merely by being about
 // something else, so the best window is no evidence. Instead, the model reads each denied or qualified window again without its cues. The
-// passage is the window that would then have given the finding, and it is empty if there is none.
+// passage is the window that would then have given the finding, and it is empty if there is none. A window that denies or doubts a keyword of
+// the model's description takes precedence.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { no } from '../../../common/notes/cues.ts';
@@ -13,6 +14,8 @@ import type { Window } from '../batching/cut-windows.ts';
 import { encodeLabelled, type EncodedText } from '../batching/encode.ts';
 import { predictedClass } from '../evaluation/metrics.ts';
 import { leadsOf, passageAt, scoredWindows, withWordLogits, type DecidingPassage, type Reader } from './passage.ts';
+import { mentionReader } from '../../model/heads/keyword-head.ts';
+import { strongestOf } from '../../../common/notes/keyword-search.ts';
 
 const absentName = new RegExp(
   `^(?:${no}|0|0\\.0|falsch|neg|negative?|negativ|normal|(?:no|not|without|kein|keine|ohne|sin)[ _-].+)$`,
@@ -98,22 +101,32 @@ function deniedWindow(
   return labelOf(all) === absent ? null : best.window;
 }
 
+/** Returns the first window that denies a keyword, doubts it or places it in the past. */
+function keywordWindow({ definition: { words } }: Reader, { windows }: Scored): number | null {
+  if (words?.keywords === undefined) return null;
+  const read = mentionReader(words.keywords.descriptions);
+  const statuses = windows.map(({ source, wording = source }) => strongestOf(read(wording).flat())?.status);
+  const window = statuses.findIndex((status) => status !== undefined && status !== 'affirmed');
+  return window < 0 ? null : window;
+}
+
 /** Returns the passage of each letter for which the model has predicted the label `absent`. The model is run once for all of them. */
 export async function denyingPassages(model: Model, letters: readonly Letter[]): Promise<readonly DecidingPassage[]> {
   const { reader } = model;
   const all = letters.map((letter) => {
     const scored = scoredWindows(reader, { first: letter.text, second: null }, letter.windowLogits);
-    return { letter, scored, affirmed: affirmedWindows(reader, scored) };
+    const byKeyword = keywordWindow(reader, scored);
+    return { letter, scored, byKeyword, affirmed: byKeyword === null ? affirmedWindows(reader, scored) : [] };
   });
   const texts = all.flatMap(({ affirmed }) => affirmed.map(({ encoded }) => encoded));
   const read = (texts.length === 0 ? [] : await model.windowLogitsOf(texts)).values();
-  return all.map(({ letter, scored, affirmed }) => {
+  return all.map(({ letter, scored, byKeyword, affirmed }) => {
     const classes = letter.windowLogits.length / scored.windows.length;
     const withLogits = affirmed.map((one) => ({
       ...one,
       logits: poolWindows(expectDefined(read.next().value, 'logits'), classes).logits,
     }));
-    const window = deniedWindow(model, letter, scored, withLogits);
+    const window = byKeyword ?? deniedWindow(model, letter, scored, withLogits);
     return window === null ? { window: 0, text: '' } : passageAt(reader, letter.text, scored.windows, window);
   });
 }

@@ -12,6 +12,7 @@ import { predictedClass } from '../evaluation/metrics.ts';
 import { cutIntoWindows, type Window } from '../batching/cut-windows.ts';
 import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
+import { addKeywordLogits } from '../../model/heads/keyword-head.ts';
 
 export type Reader = {
   readonly definition: Pick<ModelDefinition, 'config' | 'words'>;
@@ -43,7 +44,7 @@ type Texts = Pick<Example, 'first' | 'second'>;
 
 /**
  * Adds a window's word-count logits to the model's. A window's own TF-IDF vector has norm 1, but its part of the whole text's vector has a
- * norm of about 1 / √windows, so they are scaled down by that factor.
+ * norm of about 1 / √windows, so they are scaled down by that factor. Keywords count in full.
  */
 export function withWordLogits(
   logits: ArrayLike<number>,
@@ -51,8 +52,11 @@ export function withWordLogits(
   source: WordSource,
   windows: number,
 ): number[] {
-  const ofWords = words && wordLogits(words, [source]);
-  return Array.from(logits, (logit, label) => logit + (ofWords?.[label] ?? 0) / Math.sqrt(windows));
+  const sum = Float64Array.from(logits);
+  if (words === null) return [...sum];
+  const { keywords, ...terms } = words;
+  if (keywords) addKeywordLogits(keywords, source, sum);
+  return Array.from(wordLogits(terms, [source]), (logit, label) => (sum[label] ?? 0) + logit / Math.sqrt(windows));
 }
 
 /** Returns each window of a text with its own logits. */

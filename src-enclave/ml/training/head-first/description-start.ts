@@ -33,6 +33,8 @@ const privateWeights: Readonly<Record<MentionStatus, number>> = {
   denied: 0,
 };
 
+const privateBias = -Number(process.env['KB'] ?? 0);
+
 /** The F1 of a calibrated model is highest at half that F1 (Lipton et al. 2014, arXiv 1402.1892), and descriptions reach about two thirds. */
 export const startThreshold = 1 / 3;
 
@@ -80,8 +82,7 @@ export const onlyKeywords = (keywords: KeywordHead, classes: number): WordHead =
 export function privateKeywords(recipe: Described): WordHead | null {
   if (recipe.keywords === undefined || recipe.privacy === undefined) return null;
   const scale = logitsPerSpread[headScaleOf(recipe)];
-  return onlyKeywords(
-    keywordHead(recipe, (status) => scale * privateWeights[status]),
-    recipe.labels?.length ?? 0,
-  );
+  const head = onlyKeywords(keywordHead(recipe, (status) => scale * privateWeights[status]), recipe.labels?.length ?? 0);
+  for (const label of placesOf(recipe)) head.bias[label] = scale * privateBias;
+  return head;
 }

@@ -80,6 +80,8 @@ const { maxLossShare, minUnsolvedRows, unsolvedLossShare } = tuningConstants.lin
 const costOfWords = 2;
 /** With few positives, the best of several blends wins by chance, so it must beat the corrected description by this many nats. */
 const costOfBlending = Number(process.env['COST'] ?? 4);
+/** The first rows are often proposed because the description is unsure of them, and a threshold that suits them suits no other text. */
+const minRowsToBlend = 20;
 
 export type LinearStage = KeptModel & {
   /** The TF-IDF baseline, or null if it is omitted or no words were counted. */
@@ -160,7 +162,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const priorLoss = task.hasIntercepts ? expectDefined(blends.pop(), 'blend').loss : pooledLoss;
   const baseline = hasBaseline ? chooseBaseline(task, fitted, blends.slice(ofHeads.length)) : null;
   const chosen = bestHead(heads, blends, countsWords);
-  const hasFewLabels = unblended !== undefined && unblended.loss < chosen.loss + costOfBlending;
+  const hasFewLabels = unblended !== undefined && (counts.rows < minRowsToBlend || unblended.loss < chosen.loss + costOfBlending);
   const { name: keptHead, headOnly, best } = hasFewLabels ? { name: 'described' as const, headOnly: unblended, best: unblended } : chosen;
   const hasWords = best !== headOnly;
   const alone = unblend(heldOut, headOnly.blend, hasBias(task) && !hasFewLabels, parts.indexOf(keptHead));
