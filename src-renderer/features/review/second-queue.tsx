@@ -7,6 +7,7 @@ import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { go, rememberPlace } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useQuestionTitle } from './question-title.ts';
 import { ReviewView } from './review-view.tsx';
 import { unpredictedLetter, useLabelQueue } from './use-label-queue.ts';
 
@@ -25,12 +26,13 @@ export function SecondQueue({ entry: { card, toLabel } }: { readonly entry: Data
     if (finishes && !(await succeeds(api.labels.finishSample({ dataset })))) return;
     if (isStillHere()) go({ kind: 'dataset', name: dataset, tab: 'agreement' });
   };
+  const question = useQuestionTitle({ card, toLabel });
   const isDone = view?.shown === null;
   return (
     <ReviewView
       card={card}
       tab="agreement"
-      title={toLabel?.question || t('labelling.title')}
+      title={question ?? t('labelling.title')}
       progress={
         view
           ? t('labels.sample.progress', { name: view.by, done: format.count(view.done), rows: format.count(view.rows) })

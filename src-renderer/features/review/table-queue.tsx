@@ -17,6 +17,7 @@ import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Unread } from '../frame/unread.tsx';
 import { usePrediction } from '../models/use-prediction.ts';
+import { useQuestionTitle } from './question-title.ts';
 import { ReviewView } from './review-view.tsx';
 import { useReviewStore, type TableQuery } from './review-store.ts';
 import { ReviewerField } from './reviewer-field.tsx';
@@ -63,18 +64,22 @@ function startOf(dataset: string): Start | null {
   return { query: { dataset, version: undefined, filter, page: 0 }, firstRow: null };
 }
 
-export function TableQueue({ entry: { card } }: { readonly entry: DatasetEntry }): ReactElement | null {
+export function TableQueue({ entry }: { readonly entry: DatasetEntry }): ReactElement | null {
+  const { card } = entry;
   const { t } = useTexts();
+  const question = useQuestionTitle(entry);
   const [start] = useState(() => startOf(card.dataset));
   useEffect(() => {
     if (start !== null) return;
     toasts.show({ tone: 'info', message: t('review.searchLost') });
     window.location.replace(formatPlace({ kind: 'dataset', name: card.dataset, tab: 'letters' }));
   }, []);
-  return start && <StartedQueue card={card} {...start} />;
+  return start && <StartedQueue card={card} question={question} {...start} />;
 }
 
-function StartedQueue({ card, query, firstRow }: Start & { readonly card: DatasetCard }): ReactElement {
+type QueueProps = Start & { readonly card: DatasetCard; readonly question: string | undefined };
+
+function StartedQueue({ card, question, query, firstRow }: QueueProps): ReactElement {
   const { dataset } = card;
   const { version } = query;
   const { answer, failure } = useCallResult(async () =>
@@ -83,15 +88,12 @@ function StartedQueue({ card, query, firstRow }: Start & { readonly card: Datase
       : await api.labels.ofVersion({ dataset, version }),
   );
   if (answer === null) return <Unread failure={failure} shapes={['lines']} />;
-  return <Rows card={answer.card} summary={answer.summary} query={query} firstRow={firstRow} />;
+  return <Rows card={answer.card} question={question} summary={answer.summary} query={query} firstRow={firstRow} />;
 }
 
-type RowsProps = Start & {
-  readonly card: DatasetCard;
-  readonly summary: ReviewSummary;
-};
+type RowsProps = QueueProps & { readonly summary: ReviewSummary };
 
-function Rows({ card, summary: { names, by, question }, query, firstRow }: RowsProps): ReactElement {
+function Rows({ card, question, summary: { names, by }, query, firstRow }: RowsProps): ReactElement {
   const { dataset, version, filter } = query;
   const { t, format } = useTexts();
   const isReadOnly = version !== undefined;
@@ -118,7 +120,7 @@ function Rows({ card, summary: { names, by, question }, query, firstRow }: RowsP
       card={card}
       tab={tab}
       title={
-        isReadOnly ? t('question.earlier', { version: format.count(version) }) : question || t('app.places.review')
+        isReadOnly ? t('question.earlier', { version: format.count(version) }) : (question ?? t('app.places.review'))
       }
       progress={
         position && queue.letter

@@ -56,6 +56,9 @@ test(
       const { page } = app;
       for (const task of tasks) {
         await openQueue(page, task, 'Needs review');
+        await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+          task === 'fields' ? 'Review' : 'Review: label',
+        );
         await expect(letterOn(page)).toContainText('<code>well</code>');
         await expect(letterOn(page).locator('code')).toHaveCount(0);
         await expect(letterOn(page).locator('mark').first()).toContainText('iron');

@@ -199,7 +199,7 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
     undoSample: sample,
     ofVersion: () => ({
       card: expectDefined(card(), 'card'),
-      summary: { question: '', names: names(), annotators: [first], by: first },
+      summary: { names: names(), annotators: [first], by: first },
     }),
     earlier: () => ({ copied: 0, moved: 0, left: [] }),
     restore: () => ({ copied: 0, moved: 0, left: [] }),

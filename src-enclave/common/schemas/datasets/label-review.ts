@@ -63,8 +63,6 @@ export const listedLabelSchema = z.object({
 export type ListedLabel = z.infer<typeof listedLabelSchema>;
 
 export const reviewSummarySchema = z.object({
-  /** The question that the annotators answer, if there is one. */
-  question: z.string(),
   names: z.array(z.string()),
   annotators: z.array(z.string()),
   /** The default name for corrections: the most recent annotator, or else the person who signed the import. */

@@ -139,7 +139,6 @@ export class DatasetTable {
     const { given, reviewers } = this.#currentEntries();
     const names = [...(reviewers?.values() ?? []), ...[...given.values()].map(({ by }) => by)];
     return {
-      question: this.card.toLabel?.question ?? '',
       names: [...this.names],
       annotators: [...new Set(names)].toSorted(),
       by: names.at(-1) ?? importerOf(this.card),

@@ -16,6 +16,7 @@ export const review: Translation<typeof english> = {
   },
   letter: 'Brief',
   answer: 'Wert',
+  titleOfColumn: 'Prüfung: {{column}}',
   position: 'Brief {{at}} von {{rows}}',
   accept: 'Vorhersage übernehmen',
   save: 'Speichern und weiter',

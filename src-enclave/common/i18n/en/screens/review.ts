@@ -13,6 +13,7 @@ export const review = {
   },
   letter: 'Letter',
   answer: 'Value',
+  titleOfColumn: 'Review: {{column}}',
   position: 'Letter {{at}} of {{rows}}',
   accept: 'Accept prediction',
   save: 'Save and next',
