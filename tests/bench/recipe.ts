@@ -192,6 +192,7 @@ const tasks: Readonly<Record<string, (seed: number) => Data>> = {
   letters,
   'letters-skewed': (seed) => ({ ...letters(seed), shares: undefined }),
   cancer: () => codiEsp('en', null),
+  'cancer-es': () => codiEsp('es', null),
   codes: () => codiEsp('en', rareCodes),
   chapters: () => codiEsp('en', chapters),
   'codes-es': () => codiEsp('es', rareCodes),

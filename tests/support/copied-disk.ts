@@ -30,10 +30,10 @@ const kinds = {
   stored: [/^home\/vault\/(vault\.json|registry\.db(-wal|-shm)?|content\/[0-9a-f]{40})$/],
   /** These hold terms, settings, counts and hashes. */
   plain: [
-    /^study\/(study|agreement|status|left|approved-software)\.json$/,
+    /^study\/(study|agreement|status|left|approved-software|languages)\.json$/,
     /^study\/(invitation\.cloister-study|run-name|events\.jsonl|responses\.jsonl|server-evidence\/accepted\.json)$/,
     /^study\/hidden-states\/(made-for|served|voided)$/,
-    /^study\/(SIMULATED-)?adapter\/(adapter_config|cloister|decision|text-profile|memorisation)\.json$/,
+    /^study\/(SIMULATED-)?adapter\/(adapter_config|cloister|decision|text-profile|languages|memorisation)\.json$/,
     /^home\/ledger\/[^/]+$/,
     /^home\/app\/offices\.json$/,
     // This identity serves only simulated studies. That of real ones is in the stored data.

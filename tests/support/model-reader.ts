@@ -72,6 +72,7 @@ function tensorsIn(folder: string, file: string): NamedTensors {
 /** These hold settings, calibration, results and scripts, and no number that belongs to a word. They are compared as text. */
 const textFiles = [
   'memorisation.json',
+  'languages.json',
   'NOT-USABLE.txt',
   'README.md',
   'adapter_config.json',

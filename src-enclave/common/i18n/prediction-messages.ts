@@ -22,6 +22,8 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     notes: _,
     toReview,
     unlikeTraining = 0,
+    otherLanguage = 0,
+    languages = [],
     cutOff = 0,
     looping = 0,
     unsupported = 0,
@@ -34,7 +36,9 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
   const answered = rows - withoutText - tooLong;
   const values: Readonly<Record<string, string | number>> = {
     ...counts,
-    unlikeTraining,
+    unlikeTraining: unlikeTraining - otherLanguage,
+    otherLanguage,
+    languages: languages.join(', '),
     cutOff,
     looping,
     unsupported,
@@ -51,6 +55,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
   return {
     done: say('done'),
     cautions: [
+      ...when(otherLanguage > 0, 'otherLanguage'),
       ...when(shift?.hasOtherWords, 'otherWords'),
       ...when(shift?.hasOtherLength, 'otherLength'),
       ...when(tooLong > 0, 'tooLong'),
@@ -63,7 +68,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     remarks: [
       ...when(known > 0, given === answered && known <= answered ? 'right' : 'found'),
       ...when(unknownLabels > 0, 'unknownLabels'),
-      ...when(unlikeTraining > 0, 'unlikeTraining'),
+      ...when(unlikeTraining > otherLanguage, 'unlikeTraining'),
       ...when(unsure > 0, 'unsure'),
       ...(toReview === undefined ? [] : [renderMessage(sentence('forms.toReview', { count: toReview }), language)]),
       ...when(isMasked, 'masked'),

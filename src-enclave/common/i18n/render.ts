@@ -26,6 +26,12 @@ const numberFormats: Readonly<Record<string, (value: number, format: Format) => 
 };
 const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: '. ' };
 
+/** @param codes ISO 639 codes, separated by commas. */
+function languageNames(codes: string, language: string): readonly string[] {
+  const names = new Intl.DisplayNames(language, { type: 'language' });
+  return (codes.match(/\b[a-z]{2,3}\b/g) ?? []).map((code) => names.of(code) ?? code);
+}
+
 function at(code: string, catalogue: Tree): string | null {
   let found: string | Tree | undefined = catalogue;
   for (const key of code.split('.')) found = typeof found === 'object' ? found[key] : undefined;
@@ -52,7 +58,7 @@ export function renderCode(code: string, args: Phrase['args'], texts: Texts): st
 
 export function render(said: Wording, texts: Texts, style = ''): string {
   const format = formatIn(texts.language);
-  if (typeof said === 'string') return said;
+  if (typeof said === 'string') return style === 'languages' ? format.list(languageNames(said, texts.language)) : said;
   if (typeof said === 'number')
     return (
       numberFormats[style]?.(said, format) ??

@@ -68,9 +68,9 @@ export async function confineCommand(dataRoot: string, places: CommandPlaces): P
   }
   const named = textsIn(places.named);
   const passphrase = textsIn(process.env['CLOISTER_PASSPHRASE_FILE']);
-  // An adapter's folder lies inside its run folder, from which the options, plan and provenance are also read.
+  // An adapter's folder lies inside its run folder, from which the options, plan, provenance and languages are also read.
   const beside = named.flatMap((path) =>
-    ['options.json', 'plan.json', 'app-run.json', 'run-name'].map((name) => join(path, '..', name)),
+    ['options.json', 'plan.json', 'app-run.json', 'run-name', 'languages.json'].map((name) => join(path, '..', name)),
   );
   const described = [...named, ...beside, ...named.flatMap((path) => [path, adapterFolder(path)].flatMap(entriesOf))];
   expectConfined(

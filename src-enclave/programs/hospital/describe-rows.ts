@@ -2,6 +2,7 @@
 
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { describeHospitalPrivacy } from '../../reports/describe-privacy.ts';
+import { languageWarnings } from '../../workflows/runs/plan/language-warning.ts';
 import { isByPerson } from '../../workflows/runs/plan/plan-dp-sgd.ts';
 import { fewCasesIn, type RunWarning } from '../../workflows/runs/plan/run-warnings.ts';
 import { effectivePrivacy } from './hospital-site.ts';
@@ -37,6 +38,12 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
   // An ε of the hospital's own covers only its own patients.
   const hospitals = decodeTerms(terms).privacy ? terms.hospitals.length : 1;
   const warnings: readonly RunWarning[] = [
+    ...languageWarnings({
+      model: model.checkpoint.name,
+      recipe: terms.recipe,
+      languages: model.languages,
+      isStudy: true,
+    }),
     ...leakageWarnings(model.leaked),
     ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
   ];

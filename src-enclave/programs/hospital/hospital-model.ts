@@ -70,6 +70,8 @@ export type HospitalModel = {
   readonly jsonFields: readonly string[];
   readonly checkpoint: Checkpoint;
   readonly labels: readonly string[];
+  /** The main languages of this hospital's training texts, which are never sent. A virtual hospital leaves them to its run. */
+  readonly languages: readonly string[];
   readonly evaluator: Evaluator;
   readonly inputsSha256: string;
   readonly rowsKey?: GrantedDataset['rowsKey'];
@@ -317,6 +319,7 @@ async function rowsFor(
     test: encoded.test.texts,
     leaked: job.evaluatesShared && !job.validates ? (await leakageOf(dataset)).inTest() : noLeakedRows,
     labels: dataset.labels,
+    languages: job.data.rows === null ? await encoded.train.sample.mainLanguages() : [],
     evaluator: studyEvaluatorOf(dataset, recipe.targetSensitivity),
     rowCounts: rowCounts(examples, asked.length),
     inputsSha256,

@@ -26,6 +26,7 @@ import { withParents, type Lineage, withFineTuning } from '../../common/schemas/
 import { isByPerson } from '../../workflows/runs/plan/plan-dp-sgd.ts';
 import { trainingOfStudy } from '../../workflows/runs/provenance/trainings.ts';
 import { runOfStudy } from '../../workflows/runs/study-permit.ts';
+import { writeLanguages } from '../../workflows/runs/predict/model-languages.ts';
 import { profileOf, writeProfile, profileFileName } from '../../workflows/runs/predict/text-profile.ts';
 import {
   evaluationBatch,
@@ -169,6 +170,7 @@ export class HospitalResult {
     const facts = { ...factsOfTerms(invitation.terms), lineage, labels, splitsByHash, masking };
     const trained = { definition, session: own.session(), baseModel: invitation.terms.model.name };
     await savePublishedModel(this.folder, trained, facts, published);
+    await writeLanguages(this.folder, own.languages, this.#isPrivate);
     // The first profile stays, because its difference from a later one would show the tokens of a patient who has withdrawn.
     if (this.#isPrivate || !existsSync(join(this.folder, profileFileName)))
       await writeProfile(this.folder, profileOf(train, this.#isPrivate));

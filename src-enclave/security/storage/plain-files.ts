@@ -13,7 +13,7 @@ const matching =
 export const isPlainAtServer = matching(/^status\.json$/, /^hidden-states\/[^/]+\/[^/]+$/);
 
 export const isPlainInRun = matching(
-  /^(options|plan|app-run)\.json$/,
+  /^(options|plan|app-run|languages)\.json$/,
   /^report\.html$/,
   /^(adapter|linear-adapter|exporting)\//,
   /^(federation\/server\/)?hidden-states\/[^/]+\/[^/]+$/,
@@ -23,7 +23,7 @@ export const isPlainInRun = matching(
 );
 
 const isStudyRecord = matching(
-  /^(study|agreement|left|status|approved-software|policy-renewal|former-letters)\.json$/,
+  /^(study|agreement|left|status|approved-software|policy-renewal|former-letters|languages)\.json$/,
   /^(invitation\.cloister-study|run-name)$/,
   /^server-evidence\//,
   /^hidden-states\/(made-for|served|voided)$/,

@@ -3,6 +3,7 @@
 
 import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import { expectDefined } from '../../common/base/expect.ts';
+import { LanguageSample, samplingInterval } from '../../data/identifiers/language-sample.ts';
 import type { Parts } from '../../data/rows/split.ts';
 import type { Example, TaskDataset } from '../../data/rows/task-data.ts';
 import type { ModelConfig } from '../../ml/model/config.ts';
@@ -15,8 +16,12 @@ import { TokenPool } from '../../ml/training/batching/token-pool.ts';
 import { encodeJob } from '../../ml/tasks/encode-job.ts';
 import type { DataControls } from './run-data.ts';
 
-/** The encoded texts of one part of the split, in their original order, and the number that were truncated. */
-type EncodedPart = { readonly texts: readonly EncodedText[]; readonly truncated: number };
+/** The encoded texts of one part of the split, in their original order, the number that were truncated, and an even sample. */
+type EncodedPart = {
+  readonly texts: readonly EncodedText[];
+  readonly truncated: number;
+  readonly sample: LanguageSample;
+};
 
 /**
  * Encodes the training, validation and test sets.
@@ -36,7 +41,11 @@ export async function encodeRows(
   // The target of entity recognition has a tag for every token.
   const tags = hasOffsets(dataset.task) ? (['target'] as const) : [];
   const store = new RowStore<EncodedText>(['ids', 'typeIds', 'source', 'filled', ...tags]);
-  const encoded = parts.map((part) => ({ texts: Array.from<EncodedText>({ length: part.length }), truncated: 0 }));
+  const encoded = parts.map((part) => ({
+    texts: Array.from<EncodedText>({ length: part.length }),
+    truncated: 0,
+    sample: new LanguageSample(),
+  }));
   const { task, readAgain } = dataset;
   const items = readAgain === undefined ? [...placesOf(parts)] : readPlaces(parts, readAgain, { signal, onReading });
   const context = { tokenizer, config, options: { ...reading, task } };
@@ -46,6 +55,7 @@ export async function encodeRows(
     const into = expectDefined(encoded[part], 'part');
     into.texts[place] = store.keep({ ...text, ids: pool.keep(text.ids), typeIds: pool.keepTypes(text.typeIds) });
     if (text.unread !== undefined) into.truncated++;
+    if (place % Math.ceil(into.texts.length / samplingInterval) === 0) into.sample.add(example.first);
   }
   const [train, validation, test] = encoded;
   return {

@@ -106,6 +106,7 @@ async function runStages(
     baseModel: options.model,
     texts,
     labels: dataset.labels,
+    languages: encoded.languages,
     evaluator: evaluatorOf(dataset),
     hospitals: encoded.textsByHospital,
     hospitalRows: encoded.hospitals && new Map(encoded.hospitals.map(({ id, rows }) => [id, rows])),

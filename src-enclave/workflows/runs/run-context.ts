@@ -21,6 +21,8 @@ import { withUntrainedPerplexity } from './evaluation/perplexity-comparison.ts';
 import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';
 import { isByPerson, accountingParty } from './plan/plan-dp-sgd.ts';
+import { languageWarnings } from './plan/language-warning.ts';
+import { writeLanguages } from './predict/model-languages.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare/prepared-run.ts';
 import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
@@ -223,7 +225,8 @@ export class RunContext {
       const { prepared } = this;
       for (const { message } of prepared.plainFile?.facts ?? []) yield* this.emit({ kind: 'status', message });
       const leaked = leakageWarnings(prepared.leakage.inTest());
-      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leaked];
+      const ofLanguage = languageWarnings({ ...prepared, model: prepared.plan.model.name, isStudy: false });
+      const known = [...ofLanguage, ...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leaked];
       const rare = rareLabelWarnings(prepared.plan, prepared.texts.train);
       for (const warning of [...known, ...rare, ...warnings, ...(await longRunWarnings(prepared, this.options))])
         yield* this.emit({ kind: 'warning', ...warning });
@@ -394,6 +397,7 @@ export class RunContext {
     const unusable = isUnusable(results.federated ?? results.test);
     await writeUnusableMark(adapter, unusable);
     await writeProfile(adapter, profileOf(texts.train, plan.privacy !== undefined));
+    await writeLanguages(adapter, this.prepared.languages, plan.privacy !== undefined);
     if (plan.privacy === undefined && definition.head.kind === 'languageModel') {
       // With a large model, this test takes minutes.
       yield { kind: 'status', message: 'Testing whether the model has memorised training texts.' };

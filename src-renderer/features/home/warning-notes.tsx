@@ -5,6 +5,7 @@ import { isReadingRemark, renderWarning, type RunPlan, type RunRecord } from '..
 import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { OfferModelButton } from '../models/offer-model-button.tsx';
 
 type Warning = Pick<RunRecord['warnings'][number], 'code' | 'note'> & { readonly message?: string };
 
@@ -21,7 +22,11 @@ export function WarningNotes({ warnings, isMinor, plan = null }: WarningNotesPro
     const textOf = (warning: Warning): string =>
       renderWarning(warning, language, plan) ?? warning.message ?? warning.code;
     return Array.from(new Map(chosen.map((warning) => [textOf(warning), warning])), ([text, { note }]) => (
-      <Note tone={isReadingRemark(note?.code) ? 'info' : 'caution'} key={text}>
+      <Note
+        tone={isReadingRemark(note?.code) ? 'info' : 'caution'}
+        key={text}
+        action={note?.code === 'english-encoder' && <OfferModelButton repo={String(note.args['repo'])} />}
+      >
         {text}
       </Note>
     ));

@@ -24,14 +24,18 @@ type HubRequests = {
    * @throws RemoteFailure option-invalid if the request cannot name a hub model.
    */
   readonly add: (request: HubRequest) => Promise<string>;
+  /** Prefills the form with a hub model. */
+  readonly propose: (repo: string) => void;
   /** Prefills the form with a job's request, or with only its hub ID if the request was not made in this window. */
   readonly edit: (job: Pick<Job, 'id' | 'title'>) => void;
 };
 
 export function createHubRequests(models: Pick<Client<AppContract>['models'], 'addFromHub'>): HubRequests {
   const store = createStore<HubRequestsState>(() => ({ byJob: {}, draft: null }));
+  const propose = (repo: string): void => store.setState({ draft: { repo, revision: 'main', file: null, name: null } });
   return {
     store,
+    propose,
     add: async (request) => {
       const { jobId } = await models.addFromHub(request);
       store.setState(({ byJob }) => ({ byJob: { ...byJob, [jobId]: request }, draft: null }));
@@ -39,7 +43,8 @@ export function createHubRequests(models: Pick<Client<AppContract>['models'], 'a
     },
     edit: ({ id, title }) => {
       const known = store.getState().byJob[id];
-      store.setState({ draft: known ?? { repo: title, revision: 'main', file: null, name: null } });
+      if (known === undefined) propose(title);
+      else store.setState({ draft: known });
     },
   };
 }

@@ -23,6 +23,7 @@ import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { LossCurves } from '../generate/loss-curves.tsx';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
+import { WarningNotes } from '../home/warning-notes.tsx';
 import { useLabelNames } from '../models/use-answer-words.ts';
 import { TestRunNote } from '../test-run/test-run-note.tsx';
 import { findingTones, finishedLook } from './finished-look.ts';
@@ -90,6 +91,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
           {t('runs.hospitals.worseText')}
         </Note>
       )}
+      <WarningNotes warnings={record.warnings.filter(({ code }) => code === 'english-encoder')} isMinor={() => false} />
       <TestRunNote run={summary} />
       <ComparisonNote run={summary} />
       <Disclosure title={t('common.details')}>

@@ -88,8 +88,8 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
   );
 }
 
-/** The warning codes left out of the remarks, because truncation and duration are shown elsewhere. */
-const shownElsewhere = new Set(['text-truncated', 'long-run', 'shielding-slower']);
+/** The warning codes left out of the remarks, because they are shown elsewhere. */
+const shownElsewhere = new Set(['text-truncated', 'long-run', 'shielding-slower', 'english-encoder']);
 
 /** Returns a run's warnings in the user's language, falling back to the stored English message if a code has no translation. */
 export function useRemarks(

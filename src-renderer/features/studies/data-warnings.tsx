@@ -13,6 +13,7 @@ const aboutResults = new Set([
   'test-people-known',
   'test-rows-repeated',
   'delta-large',
+  'english-encoder',
   'consent-refused',
   'rows-restricted',
   'linear-stage-abandoned',

@@ -228,12 +228,12 @@ describe('new texts', () => {
       ),
       'mixed.csv',
     );
-    expect(last).toMatchObject({ unlikeTraining: 3, shift: null });
+    expect(last).toMatchObject({ unlikeTraining: 3, otherLanguage: 1, languages: ['en'], shift: null });
     expect(table('mixed.csv').map((line) => line['note'])).toEqual([
       '',
       'much shorter than the training texts',
       'much longer than the training texts',
-      'worded unlike the training texts',
+      'in another language than the training texts',
     ]);
   });
 

@@ -271,6 +271,7 @@ describe('an export', () => {
       'adapter_config.json',
       'adapter_model.safetensors',
       'cloister.json',
+      'languages.json',
       'text-profile.json',
     ]);
     const card = readFileSync(join(exported, 'README.md'), 'utf8');

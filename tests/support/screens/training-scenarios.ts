@@ -4,6 +4,7 @@ import { expectedOf } from '../../../src-enclave/programs/desktop/runs/managed-r
 import { RunFold } from '../../../src-enclave/programs/desktop/runs/run-fold.ts';
 import { trainingChoiceSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { languageWarnings } from '../../../src-enclave/workflows/runs/plan/language-warning.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { trainEvents } from '../run-events.ts';
 
@@ -19,7 +20,14 @@ function after(events: readonly RunEvent[], state: 'running' | 'finished'): AppS
   return { ...emptyState(), runs: [fold.record(summary, state === 'running' ? fold.now : null)] };
 }
 
+function inSpanish(event: RunEvent): readonly RunEvent[] {
+  if (event.kind !== 'started') return [event];
+  const training = { model: 'minilm-notes', recipe: event.plan.recipe, languages: ['es'], isStudy: false };
+  return [event, ...languageWarnings(training).map((warning) => ({ kind: 'warning', ...warning }) as const)];
+}
+
 export const trainingScenarios: readonly Scenario[] = [
   { name: 'live-training', place: `#/runs/${id}/live`, state: () => after(trainEvents().slice(0, 150), 'running') },
   { name: 'run-trained-here', place: `#/runs/${id}`, state: () => after(trainEvents(), 'finished') },
+  { name: 'run-in-spanish', place: `#/runs/${id}`, state: () => after(trainEvents().flatMap(inSpanish), 'finished') },
 ];

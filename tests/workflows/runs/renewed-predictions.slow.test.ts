@@ -29,7 +29,7 @@ it('counts the predictions that a new threshold changes, and keeps that notice u
   const table = new DatasetTable(site.data, 'letters', () => 1234);
   const watching = { signal: new AbortController().signal, onProgress: () => {}, isUnseen: () => true };
   const predict = async (threshold: number, id = 'run') =>
-    await predictTable(table, predictorAt(threshold), { ...origin, id }, watching);
+    (await predictTable(table, predictorAt(threshold), { ...origin, id }, watching)).changed;
   const north = async () => (await site.rows()).filter(({ predicted }) => predicted?.[0]?.value === 'north').length;
 
   expect(await predict(0.5)).toBe(0);

@@ -117,6 +117,7 @@ describe('a run folder', () => {
       'adapter_config.json',
       'adapter_model.safetensors',
       'cloister.json',
+      'languages.json',
     ]);
     const started = end.events[0];
     const plan: unknown = JSON.parse(readFileSync(join(folder, 'one/plan.json'), 'utf8'));

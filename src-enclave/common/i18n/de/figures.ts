@@ -178,6 +178,8 @@ export const predicted = {
     'Antworten, die wegen ständiger Wiederholung abgebrochen wurden: {{looping}}. Sie sind in der Ausgabe markiert.',
   unlikeTraining:
     'Texte, die von den Trainingstexten abweichen, sodass ihre Vorhersagen unzuverlässig sein können: {{unlikeTraining}}.',
+  otherLanguage:
+    'Texte in einer anderen Sprache als die Trainingstexte ({{languages, languages}}): {{otherLanguage}}. Sie sind in der Ausgabe markiert. Verlassen Sie sich nicht auf ihre Vorhersagen.',
   otherWords:
     'Diese Texte verwenden andere Wörter als die Trainingsdaten (Ähnlichkeit {{similarity}}; gleichartige Texte erreichen 0,9 bis 1). Prüfen Sie eine Stichprobe der Vorhersagen, bevor Sie sich darauf verlassen.',
   otherLength: 'Diese Texte haben je etwa {{tokens}} Token, die Trainingstexte hatten etwa {{trainedTokens}}.',
@@ -209,6 +211,7 @@ export const table = {
     shorter: 'viel kürzer als die Trainingstexte',
     longer: 'viel länger als die Trainingstexte',
     wording: 'anderer Wortschatz als in den Trainingstexten',
+    language: 'andere Sprache als in den Trainingstexten',
   },
   use: 'erlaubte Nutzung',
   testRun:

@@ -150,6 +150,8 @@ export const remarks = {
     'Einige Patienten kommen im Trainings- und im Testdatensatz vor. Bei neuen Patienten kann das Ergebnis schlechter sein.',
   'labels-swapped':
     'Die Labels dieses Krankenhauses sind womöglich vertauscht: Ein gemeinsames Modell ordnet seine Texte umgekehrt ein. Prüfen Sie die Kodierung und Zuordnung der Labels. Halten Sie bei einem Fehler an und informieren Sie die Studienleitung, denn falsche Labels verschlechtern das Modell. Die Prüfung sendet nichts.',
+  'english-encoder':
+    'Das Basismodell hat nur Englisch gelernt, aber Trainingstexte sind in einer anderen Sprache verfasst.',
   'delta-large':
     'Der Parameter δ, die Wahrscheinlichkeit, dass die Datenschutzgarantie versagt, ist für so viele Patienten groß. Bitten Sie die Studienleitung um Bedingungen mit kleinerem δ.',
   'not-calibrated':

@@ -12,6 +12,14 @@ export const warningNotes = {
   'contribution-stands-out':
     'In Runde {{round}} war das Update von {{hospital}} ein Ausreißer. Prüfen Sie die Daten und Labels dieses Krankenhauses.',
   'labels-swapped': '$t(remarks.labels-swapped) Betroffene Labels: {{labels}}.',
+  'english-encoder-facts':
+    'Trainingstexte sind auf {{languages, languages}} verfasst, aber {{model}} hat nur Englisch gelernt. Diagnosen findet es voraussichtlich an ihren Wörtern: Für Krebs in spanischen Fallberichten erreichten der eingebaute und ein mehrsprachiger Encoder beide eine AUROC von 97,5 %. Ein mehrsprachiger kann besser sein, wo es auf die Bedeutung ankommt, etwa bei Verneinungen.',
+  'english-encoder':
+    '$t(notes.english-encoder-facts) Fügen Sie zum Vergleich {{name}} hinzu, und trainieren Sie erneut mit diesem Basismodell.',
+  'english-encoder-in-study':
+    '$t(notes.english-encoder-facts) Die Bedingungen der Studie legen das Basismodell fest. Sie können der Studienleitung {{name}} vorschlagen. Die Prüfung sendet nichts.',
+  'other-language':
+    'Texte in einer anderen Sprache als die Trainingstexte ({{languages, languages}}): {{texts}} von {{all}}. Sie gehen in die Ergebnisse ein.',
   'pad-book-small':
     'Das Schlüsselbuch hat noch {{left, bytes}}, aber diese Studie braucht möglicherweise {{needed, bytes}}. Bitten Sie die Studienleitung rechtzeitig um ein weiteres.',
   'pad-book-declines':

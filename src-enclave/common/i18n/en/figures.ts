@@ -177,6 +177,8 @@ export const predicted = {
   looping: 'Responses stopped because they kept repeating themselves: {{looping}}. They are marked in the output.',
   unlikeTraining:
     'Texts that are unlike the training texts, so that their predictions may be unreliable: {{unlikeTraining}}.',
+  otherLanguage:
+    'Texts in another language than the training texts ({{languages, languages}}): {{otherLanguage}}. They are marked in the output. Do not rely on their predictions.',
   otherWords:
     'These texts use different words from the training data (similarity {{similarity}}; texts of the same kind score 0.9 to 1). Check a sample of the predictions before you rely on them.',
   otherLength: 'These texts have about {{tokens}} tokens each, but the training texts had about {{trainedTokens}}.',
@@ -209,6 +211,7 @@ export const table = {
     shorter: 'much shorter than the training texts',
     longer: 'much longer than the training texts',
     wording: 'worded unlike the training texts',
+    language: 'in another language than the training texts',
   },
   use: 'permitted use',
   testRun: 'Test run: only for checking the model in this hospital. Not for patient care, sharing or publication.',

@@ -143,6 +143,7 @@ export const remarks = {
     'Some patients have rows in both the training and the test set. Results for new patients may be worse.',
   'labels-swapped':
     'This hospital’s labels may be swapped: a shared model ranks its texts the other way round. Check how the labels are coded and mapped. If they are wrong, stop and tell the study office, because they spoil the model. The check sends nothing.',
+  'english-encoder': 'The base model has learned only English, but training texts are in another language.',
   'delta-large':
     'The privacy parameter δ, the probability that the guarantee fails, is large for this many patients. Ask the study office for terms with a smaller δ.',
   'not-calibrated':

@@ -10,6 +10,16 @@ export const warningNotes = {
   'contribution-stands-out':
     'In round {{round}}, the update from {{hospital}} was an outlier. Check that hospital’s data and labels.',
   'labels-swapped': '$t(remarks.labels-swapped) Affected labels: {{labels}}.',
+  'english-encoder-facts':
+    'Training texts are in {{languages, languages}}, but {{model}} has learned only English. Expect it to find diagnoses by their words: for cancer in Spanish case reports, the built-in encoder and a multilingual one both reached an AUROC of 97.5%. A multilingual one may do better where meaning matters, as with negation.',
+  'english-encoder':
+    '$t(notes.english-encoder-facts) To compare, add {{name}} and train again with it as the base model.',
+  'english-encoder_terminal':
+    '$t(notes.english-encoder-facts) To compare, run “cloister model add {{repo}}”, and train again with --model {{name}}.',
+  'english-encoder-in-study':
+    '$t(notes.english-encoder-facts) The study’s terms fix the base model, so you can suggest {{name}} to the study office. This check sends nothing.',
+  'other-language':
+    'Texts in another language than the training texts ({{languages, languages}}): {{texts}} of {{all}}. They are included in the results.',
   'pad-book-small':
     'The pad book has {{left, bytes}} left, but this study may need {{needed, bytes}}. Ask the study office for another one in time.',
   'pad-book-declines':

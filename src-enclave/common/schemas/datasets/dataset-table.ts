@@ -48,7 +48,19 @@ export type PredictedValue = z.infer<typeof predictedValueSchema>;
 
 /** Why a row has no prediction, or why its prediction needs care. */
 export const predictionNotesSchema = z.array(
-  z.enum(['empty', 'too-long', 'truncated', 'noSpan', 'shorter', 'longer', 'wording', 'limit', 'loop', 'unsupported']),
+  z.enum([
+    'empty',
+    'too-long',
+    'truncated',
+    'noSpan',
+    'shorter',
+    'longer',
+    'wording',
+    'language',
+    'limit',
+    'loop',
+    'unsupported',
+  ]),
 );
 export type PredictionNotes = z.infer<typeof predictionNotesSchema>;
 

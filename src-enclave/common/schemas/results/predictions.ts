@@ -99,6 +99,8 @@ export const tallySchema = z.object({
   unsure: count,
   /** The number of rows that are marked as unlike the training texts. Absent if there are none. */
   unlikeTraining: count.optional(),
+  /** The number of those rows that are in another language. Absent if there are none. */
+  otherLanguage: count.optional(),
   /** The numbers of generated responses that reached their token limit, and that kept repeating themselves. Absent if there are none. */
   cutOff: count.optional(),
   looping: count.optional(),
@@ -117,6 +119,8 @@ const predictionSummarySchema = tallySchema.extend({
   /** The maximum number of tokens that the model reads of one text. */
   mostTokens: count,
   isMasked: z.boolean(),
+  /** The languages of the training texts. Present only with `otherLanguage`. */
+  languages: z.array(z.string()).optional(),
   /** Null if the adapter has no profile of its training texts, or if there are too few new texts to compare. */
   shift: shiftSchema.nullable(),
   /** The warnings from reading the file. */

@@ -15,10 +15,14 @@ type SuggestedModel = {
   readonly secondsPerThousand: number;
 };
 
+const graniteMultilingual = 'ibm-granite/granite-embedding-107m-multilingual';
+const graniteLanguages = new Set(['ar', 'cs', 'de', 'en', 'es', 'fr', 'it', 'ja', 'ko', 'nl', 'pt', 'zh']);
+const multilingualMiniLm = 'sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2';
+
 export const suggestedModels: readonly SuggestedModel[] = [
   {
     id: 'granite-multilingual',
-    repo: 'ibm-granite/granite-embedding-107m-multilingual',
+    repo: graniteMultilingual,
     tasks: ['classification', 'pair'],
     languages: '12 languages',
     downloadBytes: 223e6,
@@ -36,7 +40,7 @@ export const suggestedModels: readonly SuggestedModel[] = [
   },
   {
     id: 'many-languages',
-    repo: 'sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2',
+    repo: multilingualMiniLm,
     tasks: ['classification', 'pair'],
     languages: '50 languages',
     downloadBytes: 480e6,
@@ -62,6 +66,17 @@ export const suggestedModels: readonly SuggestedModel[] = [
     secondsPerThousand: 253,
   },
 ];
+
+/** @param name The name under which a download is stored by default. */
+export const isEnglishEncoder = (name: string): boolean =>
+  suggestedModels.some(
+    ({ repo, languages, tasks }) =>
+      repo.endsWith(`/${name}`) && languages === 'English' && !tasks.includes('generation'),
+  );
+
+/** Returns the hub ID of the encoder to suggest for texts in these languages (ISO 639-1). */
+export const multilingualModelFor = (languages: readonly string[]): string =>
+  languages.every((language) => graniteLanguages.has(language)) ? graniteMultilingual : multilingualMiniLm;
 
 /**
  * Generative models, smallest first. `isTried` is true if Cloister has trained that exact model; for the others, only miniature models of

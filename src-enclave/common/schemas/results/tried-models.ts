@@ -35,7 +35,7 @@ const typedCaseSchema = triedModelSchema.extend({
 export type ModelFacts = Reading & { readonly task: Task; readonly labels: readonly string[] };
 
 /** The way in which one text differs from the training texts. */
-const unlikenessSchema = z.enum(['shorter', 'longer', 'wording']);
+const unlikenessSchema = z.enum(['shorter', 'longer', 'wording', 'language']);
 export type Unlikeness = z.infer<typeof unlikenessSchema>;
 
 /** A model's output for one typed input. The probabilities are in the order of `labels` and add up to 1. */

@@ -38,7 +38,7 @@ async function predictWith(
     weights: 'stored',
   });
   try {
-    const changed = await predictTable(
+    const { changed, otherLanguage } = await predictTable(
       table,
       rowPredictor(model, table.card.form),
       { ...chosen, number },
@@ -46,6 +46,10 @@ async function predictWith(
     );
     if (changed > 0)
       context.stderr.write(`Earlier predictions of model ${number} that have changed: ${formatCount(changed)}.\n`);
+    if (otherLanguage > 0)
+      context.stderr.write(
+        `warning: Texts in another language than model ${number} was trained on: ${formatCount(otherLanguage)}. They are marked for review.\n`,
+      );
     return number;
   } finally {
     await model.dispose();

@@ -135,12 +135,13 @@ async function answerText(text: string, model: Predictor, { print }: Invocation)
     );
   const prediction = plainPrediction(predicted, model.labels);
   const { isTruncated, unlikeTraining } = predicted.read;
+  const unlike = unlikeTraining === 'language' ? 'in another language than' : 'unlike';
   print({ prediction }, [
     prediction.kind === 'label'
       ? `${prediction.label} (probability ${formatPercent(prediction.probabilities[prediction.label] ?? 0)})`
       : JSON.stringify(prediction),
     ...(isTruncated ? ['note: Only the start of the text was read.'] : []),
-    ...(unlikeTraining ? ['note: The text is unlike the training texts, so the prediction may be unreliable.'] : []),
+    ...(unlikeTraining ? [`note: The text is ${unlike} the training texts, so the prediction may be unreliable.`] : []),
   ]);
 }
 

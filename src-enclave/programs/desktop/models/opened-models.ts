@@ -11,6 +11,7 @@ import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { describedSidecar } from '../../../workflows/runs/fields/described-form.ts';
 import { askedReading, openPredictor, type Predictor } from '../../../workflows/runs/predict/predictor.ts';
+import { readLanguages } from '../../../workflows/runs/predict/model-languages.ts';
 import { readProfile } from '../../../workflows/runs/predict/text-profile.ts';
 import { initialParameters } from '../../../workflows/runs/run-model.ts';
 import { openStoredRun, type StoredRun } from '../../../workflows/runs/folder/stored-run.ts';
@@ -99,6 +100,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
   const ofRun = async (id: string): Promise<OpenedModel> => {
     const folder = files.folder(id);
     const profile = await readProfile(join(folder, 'adapter'));
+    const languages = await readLanguages(folder);
     const datasetTask = runs().summary(id).task ?? undefined;
     const run = await openStoredRun(folder, optionsOf(runs().expectIdle(id), folder, { ...surroundings, datasetTask }));
     const { task, labels } = run.plan.recipe;
@@ -109,6 +111,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
       ...askedReading(task, { sidecar: run.plan.recipe, published: null, definition: run.definition }),
       masking: run.plan.data.masking ?? null,
       profile,
+      languages,
       decoding: run.decoding,
       checkpoint,
       session,

@@ -14,6 +14,7 @@ import type { Metrics } from '../../../common/schemas/results/run-events.ts';
 import { readEvents } from '../../../reports/read-events.ts';
 import { renderReport } from '../../../reports/run/render-report.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
+import { copyLanguages } from '../../../workflows/runs/predict/model-languages.ts';
 import { readProfile, writeProfile } from '../../../workflows/runs/predict/text-profile.ts';
 import { saveRunAdapter } from '../../../workflows/runs/folder/run-adapter.ts';
 import { openChosenData } from '../../../workflows/runs/run-data.ts';
@@ -98,6 +99,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
         if (choice.kind === 'simulate') {
           await saveRunAdapter(adapter, { ...stored, lineage }, stored.parameters, stored.decision);
           await writeProfile(adapter, await readProfile(join(own, 'adapter')));
+          await copyLanguages(join(own, 'adapter'), adapter);
           await writeMemorisation(adapter, await readMemorisation(join(own, 'adapter')));
         }
         const { plan, round, baseModel } = stored;

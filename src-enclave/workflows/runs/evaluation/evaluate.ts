@@ -21,6 +21,8 @@ import { MemoryWatch } from '../compute/memory-watch.ts';
 import { inferenceComputing } from '../compute/inference-computing.ts';
 import { openInferenceModel } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
+import { otherLanguageTest, readLanguages } from '../predict/model-languages.ts';
+import { noteOf } from '../../../common/i18n/note-messages.ts';
 import { readLineage } from '../provenance/read-lineage.ts';
 import { isOfFormerLetters, trainedSample } from '../provenance/trainings.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
@@ -143,7 +145,24 @@ export async function* evaluate(
   if (part === 'all' && options.part === null && warnings.length === 0)
     yield { kind: 'status', message: 'Evaluating all rows of the file, which must not have been used for training.' };
   const wanted = { ...dataset, examples: { train: [], validation: [], test: examples } };
-  const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
+  const languages = await readLanguages(options.adapter);
+  const isOtherLanguage = await otherLanguageTest(languages);
+  let otherLanguage = 0;
+  const encoded = await encodeRows(
+    wanted,
+    checkpoint.tokenizer(),
+    checkpoint.config,
+    reading,
+    controls,
+    (_part, _place, { first }) => {
+      if (isOtherLanguage(first)) otherLanguage++;
+    },
+  );
+  if (otherLanguage > 0) {
+    const args = { texts: otherLanguage, all: examples.length, languages: languages.join(', ') };
+    const { message, ...note } = noteOf('other-language', args);
+    yield { kind: 'warning', code: 'data-note', message, note };
+  }
   const { texts, truncated } = encoded.test;
   const heldOutFile = await HeldOutFile.plan(
     options.predictions,

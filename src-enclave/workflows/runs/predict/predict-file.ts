@@ -228,6 +228,7 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
   addText(sums, prediction.read.encoded);
   if (prediction.read.isTruncated) tally.truncated += 1;
   if (prediction.read.unlikeTraining) tally.unlikeTraining = (tally.unlikeTraining ?? 0) + 1;
+  if (prediction.read.unlikeTraining === 'language') tally.otherLanguage = (tally.otherLanguage ?? 0) + 1;
   if (prediction.kind === 'written' && prediction.unfinished) {
     const total = prediction.unfinished === 'limit' ? 'cutOff' : 'looping';
     tally[total] = (tally[total] ?? 0) + 1;
@@ -318,7 +319,8 @@ export async function predictFile(
     const { model, survey } = job;
     const notes = survey.notes.filter(({ code }) => code !== 'formula-cells');
     const shift = shiftFrom(model.profile, sums);
-    return { ...tally, mostTokens: model.maxTokens, isMasked: model.masking !== null, shift, notes };
+    const languages = tally.otherLanguage === undefined ? {} : { languages: [...model.languages] };
+    return { ...tally, ...languages, mostTokens: model.maxTokens, isMasked: model.masking !== null, shift, notes };
   } catch (error) {
     throw asFailure(error, `writing ${basename(place.path)}`, 'resume the prediction');
   }

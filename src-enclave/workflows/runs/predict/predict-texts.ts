@@ -13,6 +13,7 @@ import { generationBatchSize } from '../../../ml/training/generation/answers.ts'
 import { encodeExamples, kindOf } from '../../../ml/tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../../ml/tasks/task-kind.ts';
 import { checkIfRestated } from './check-if-restated.ts';
+import { otherLanguageTest } from './model-languages.ts';
 import type { Predictor } from './predictor.ts';
 import { unlikenessOf } from './text-profile.ts';
 import { noteSeparator } from '../../../common/schemas/datasets/patient-notes.ts';
@@ -28,7 +29,12 @@ function maskNotes(joined: string, mask: (text: string) => Masked): Masked {
   return { text: notes.join(noteSeparator), edits: [] };
 }
 
-function readCase(model: Predictor, given: Case, mask: (text: string) => Masked): Read | Unanswered {
+function readCase(
+  model: Predictor,
+  given: Case,
+  mask: (text: string) => Masked,
+  isOtherLanguage: (text: string) => boolean,
+): Read | Unanswered {
   const { checkpoint } = model;
   if (given.text.trim() === '' || given.pair?.trim() === '') return { kind: 'empty' };
   // A text that is far too long is refused before it is redacted or tokenised whole.
@@ -43,7 +49,7 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => Masked)
     const isInParts = isGenerative(model.task) && texts[0]?.windows !== undefined;
     if ((truncated > 0 && model.whole === true) || isInParts) return { kind: 'too-long' };
     const encoded = expectDefined(texts[0], 'text');
-    const unlikeTraining = unlikenessOf(model.profile, encoded);
+    const unlikeTraining = isOtherLanguage(text) ? 'language' : unlikenessOf(model.profile, encoded);
     return { kind: 'read', text, pair, edits, encoded, isTruncated: truncated > 0, unlikeTraining };
   } catch (error) {
     if (error instanceof Failure && error.code === 'data-invalid') return { kind: 'too-long' };
@@ -59,9 +65,10 @@ export async function readCases(model: Predictor, cases: readonly Case[]): Promi
   // The redaction module is imported lazily, because its lists of names and terms are slow to load.
   const masks = masking === null ? null : await import('../../../data/identifiers/default-redaction.ts');
   const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
+  const isOtherLanguage = await otherLanguageTest(model.languages);
   const all: (Read | Unanswered)[] = [];
   for (const given of cases) {
-    all.push(readCase(model, given, mask));
+    all.push(readCase(model, given, mask, isOtherLanguage));
     await turn();
   }
   return all;

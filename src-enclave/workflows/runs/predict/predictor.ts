@@ -21,6 +21,7 @@ import { openInferenceModel } from '../open-adapter.ts';
 import { hasPair, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { classesOf } from '../../../ml/model/model-definition.ts';
 import type { TrainedModel } from '../../../ml/tasks/task-kind.ts';
+import { readLanguages } from './model-languages.ts';
 import { readProfile } from './text-profile.ts';
 import { maskingFor } from '../../../common/schemas/tasks/fields/form.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
@@ -32,6 +33,8 @@ export type Predictor = TrainedModel & {
   /** How input texts are redacted. Null if they are not, because the model was trained on unredacted texts. */
   readonly masking: Masking | null;
   readonly profile: TextProfile | null;
+  /** The languages of the training texts. It is empty if they are unknown. */
+  readonly languages: readonly string[];
   /** Opens the model in each other arithmetic that `auto` may have chosen on an earlier day. The caller disposes of the result. */
   readonly alternatives?: readonly (() => Pick<Predictor, 'session' | 'dispose'>)[];
   readonly dispose: () => Promise<void>;
@@ -72,6 +75,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
     const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');
     if (choice.maxNewTokens && !isGenerative(task)) throw failureFor('option-invalid', 'responseLimitUnused');
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
+    const languages = await readLanguages(choice.adapter);
     const computing = await inferenceComputing(checkpoint, choice);
     const threads = engineThreads(choice, checkpoint.config);
     const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
@@ -93,6 +97,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       maxNewTokens: choice.maxNewTokens ?? (sidecar?.whole && responseLimit(sidecar)),
       decoding: chosenDecoding(choice.decoding, { ...sidecar, task }),
       profile,
+      languages,
       checkpoint,
       session: new ModelSession(definition, executor),
       parameters: flatParameters(layout, parameters),

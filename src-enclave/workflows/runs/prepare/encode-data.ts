@@ -71,6 +71,7 @@ export async function encodeData(request: RunRequest, dataset: TaskDataset, mode
     reading,
     leakage,
     texts: { train: train.texts, validation: validation.texts, test: test.texts },
+    languages: await train.sample.mainLanguages(),
     truncated: train.truncated + validation.truncated + test.truncated,
     /** Null for centralised training. */
     hospitals,

@@ -35,6 +35,8 @@ export type PreparedRun = {
   readonly baseModel: string;
   readonly texts: Parts<readonly EncodedText[]>;
   readonly labels: readonly string[];
+  /** The main languages of the training texts. It is empty if they are not clear. */
+  readonly languages: readonly string[];
   readonly evaluator: Evaluator;
   /** The training texts of each hospital, by hospital id. Null for centralised training. */
   readonly hospitals: ReadonlyMap<string, readonly EncodedText[]> | null;

@@ -17,6 +17,7 @@ import { readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.
 import { guaranteeOf, type Lineage, type Provenance } from '../../../common/schemas/results/provenance.ts';
 import { generatesText } from '../../../common/schemas/tasks/index.ts';
 import { migrateAdapterFiles } from '../../../migrations/adapter.ts';
+import { languagesFileName } from '../predict/model-languages.ts';
 import { profileFileName } from '../predict/text-profile.ts';
 
 export type AdapterFacts = AdapterContents & {
@@ -37,7 +38,9 @@ export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = f
   // Keywords without terms come from the descriptions, and under differential privacy their weights do too.
   const hasWords = !isWeightsOnly && hasTermsFile(folder);
   const isFitted = hasWords || guaranteeOf(lineage) === null;
-  const beside = isWeightsOnly ? [] : [...(isFitted ? [wordFileName] : []), decisionFileName, profileFileName];
+  const beside = isWeightsOnly
+    ? []
+    : [...(isFitted ? [wordFileName] : []), decisionFileName, profileFileName, languagesFileName];
   const filesWithoutNoise = beside.filter((name) => existsSync(join(folder, name)));
   const tensorNames = [...readSafetensorsFile(join(folder, weightsFileName)).tensors.keys()];
   const hasClassifier = tensorNames.some((name) => /\.(classifier|score)\./.test(name));

@@ -10,6 +10,7 @@ import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { auditName } from '../../../common/schemas/datasets/audit-event.ts';
 import { guaranteeOf, type Lineage } from '../../../common/schemas/results/provenance.ts';
 import { expectNoWordListConflict } from '../../../data/registry/close-releases.ts';
+import { languagesFileName } from '../predict/model-languages.ts';
 import { profileFileName } from '../predict/text-profile.ts';
 import { folderAround, readLineage } from '../provenance/read-lineage.ts';
 import { adapterFacts, listsWords, type AdapterFacts } from './adapter-facts.ts';
@@ -153,8 +154,9 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
     else if (hasOtherWordList) expectComparisonWaived(records);
   }
   expectNoWithdrawals(withdrawals, records);
-  // The difference of two text profiles is a projection of the missing texts' tokens.
-  const filesWithoutNoise = adapter.filesWithoutNoise.filter((name) => name !== profileFileName || close?.length === 0);
+  // The difference of two text profiles is a projection of the missing texts' tokens, and that of two lists may show their language.
+  const telling = close?.length === 0 ? [] : [profileFileName, languagesFileName];
+  const filesWithoutNoise = adapter.filesWithoutNoise.filter((name) => !telling.includes(name));
   return {
     adapter: { ...adapter, filesWithoutNoise },
     withdrawals,

@@ -87,7 +87,7 @@ export async function* casesOf(table: DatasetTable, isWanted: (row: JoinedRow) =
 
 /**
  * Makes this the model in use. `isUnseen` must reject the test rows whose patient or text it was trained on.
- * @returns The number of this model's earlier predictions that have changed.
+ * @returns The numbers of this model's earlier predictions that have changed, and of newly predicted rows in another language.
  * @throws Failure cancelled, not-permitted, dataset-damaged, disk-full.
  */
 export async function predictTable(
@@ -95,7 +95,7 @@ export async function predictTable(
   predictor: RowPredictor,
   { id, from, isTestRun, number }: Pick<TableModel, 'id' | 'from' | 'isTestRun' | 'number'>,
   { signal, onProgress, isUnseen }: Watching & { readonly isUnseen: IsUnseen },
-): Promise<number> {
+): Promise<{ readonly changed: number; readonly otherLanguage: number }> {
   const [{ card }, { vault }] = [table, table.data];
   const isTested = (row: JoinedRow): boolean => isScored(row, isUnseen);
   const isOpen = ({ human, predicted }: JoinedRow): boolean => human === null && predicted === null;
@@ -159,10 +159,14 @@ export async function predictTable(
   const atMs = table.nowMs();
   setModel(replaced === null ? own?.model.renewal : { atMs });
   store(tested);
-  for await (const piece of guessed(isOpen, Math.max(0, of - (await count(isOpen))))) store(piece);
-  if (replaced === null) return 0;
+  let otherLanguage = 0;
+  for await (const piece of guessed(isOpen, Math.max(0, of - (await count(isOpen))))) {
+    store(piece);
+    otherLanguage += piece.filter(({ details }) => details.notes.includes('language')).length;
+  }
+  if (replaced === null) return { changed: 0, otherLanguage };
   const current = await predictedValues(table);
   const changed = [...replaced].filter(([row, values]) => (current.get(row) ?? values) !== values).length;
   setModel(changed === 0 ? own?.model.renewal : { atMs, changed });
-  return changed;
+  return { changed, otherLanguage };
 }

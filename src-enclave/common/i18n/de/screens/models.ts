@@ -156,6 +156,7 @@ export const models: Translation<typeof english> = {
       shorter: 'Dieser Text ist viel kürzer als die Trainingstexte.',
       longer: 'Dieser Text ist viel länger als die Trainingstexte.',
       wording: 'Dieser Text verwendet andere Wörter als die Trainingstexte.',
+      language: 'Dieser Text ist in einer anderen Sprache verfasst als die Trainingstexte.',
       advice: 'Die Vorhersage kann unzuverlässig sein, auch wenn ihre Wahrscheinlichkeit hoch ist.',
     },
     truncatedTitle: 'Der Text wurde gekürzt.',

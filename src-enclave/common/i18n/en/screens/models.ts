@@ -149,6 +149,7 @@ export const models = {
       shorter: 'This text is much shorter than the training texts.',
       longer: 'This text is much longer than the training texts.',
       wording: 'This text uses different words from the training texts.',
+      language: 'This text is in another language than the training texts.',
       advice: 'The prediction may be unreliable, even if its probability is high.',
     },
     truncatedTitle: 'The text was truncated.',
