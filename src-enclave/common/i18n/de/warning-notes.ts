@@ -13,7 +13,7 @@ export const warningNotes = {
     'In Runde {{round}} war das Update von {{hospital}} ein Ausreißer. Prüfen Sie die Daten und Labels dieses Krankenhauses.',
   'labels-swapped': '$t(remarks.labels-swapped) Betroffene Labels: {{labels}}.',
   'english-encoder-facts':
-    'Trainingstexte sind auf {{languages, languages}} verfasst, aber {{model}} hat nur Englisch gelernt. Diagnosen findet es voraussichtlich an ihren Wörtern: Für Krebs in spanischen Fallberichten erreichten der eingebaute und ein mehrsprachiger Encoder beide eine AUROC von 97,5 %. Ein mehrsprachiger kann besser sein, wo es auf die Bedeutung ankommt, etwa bei Verneinungen.',
+    'Trainingstexte sind auf {{languages, languages}} verfasst, aber {{model}} hat nur Englisch gelernt. Für Krebs in spanischen Fallberichten erreichte der eingebaute Encoder eine AUROC von 87,7 % und ein mehrsprachiger 92,4 %. Mit Wortmerkmalen, die nur Klassifikatoren ohne Differential Privacy haben, erreichten beide 97,5 %.',
   'english-encoder':
     '$t(notes.english-encoder-facts) Fügen Sie zum Vergleich {{name}} hinzu, und trainieren Sie erneut mit diesem Basismodell.',
   'english-encoder-in-study':

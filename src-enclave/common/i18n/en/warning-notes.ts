@@ -11,7 +11,7 @@ export const warningNotes = {
     'In round {{round}}, the update from {{hospital}} was an outlier. Check that hospital’s data and labels.',
   'labels-swapped': '$t(remarks.labels-swapped) Affected labels: {{labels}}.',
   'english-encoder-facts':
-    'Training texts are in {{languages, languages}}, but {{model}} has learned only English. Expect it to find diagnoses by their words: for cancer in Spanish case reports, the built-in encoder and a multilingual one both reached an AUROC of 97.5%. A multilingual one may do better where meaning matters, as with negation.',
+    'Training texts are in {{languages, languages}}, but {{model}} has learned only English. For cancer in Spanish case reports, the built-in encoder reached an AUROC of 87.7%, and a multilingual one 92.4%. With word features, which only classifiers without differential privacy have, both reached 97.5%.',
   'english-encoder':
     '$t(notes.english-encoder-facts) To compare, add {{name}} and train again with it as the base model.',
   'english-encoder_terminal':
