@@ -4,7 +4,7 @@
 //   node tests/bench/descriptions.ts DATA_FOLDER [--tasks rare,cancer,letters,ade,unrelated] [--ways 0,10,30,all] [--draws 3] [--vectors FILE]
 //
 // Each draw splits the texts in half. A model learns from one half and is tested on the other, in both directions. The ways are no label,
-// the first ten that the labelling screen proposes, 30 random ones of which four are positive, and all. `--undescribed` omits the keywords.
+// the first ten that the labelling screen proposes, 30 random ones of which four are positive, and all. `--without-keywords` fits the recipe of 0.5.0.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,7 +39,7 @@ const { values, positionals } = parseArgs({
     ways: { type: 'string', default: '0,10,30,all' },
     draws: { type: 'string', default: '3' },
     vectors: { type: 'string' },
-    undescribed: { type: 'boolean', default: false },
+    'without-keywords': { type: 'boolean', default: false },
   },
 });
 const folder = expectDefined(positionals[0], 'DATA_FOLDER');
@@ -59,7 +59,10 @@ const ofCode = (code: string, description: string): Finding => ({
 function ofTable(path: string, [text, label]: readonly [string, string], count: number, description: string): Finding {
   const all = z.array(z.record(z.string(), z.string())).parse(parse(readFileSync(path), { columns: true }));
   const rows = createRandom(1, 'rows').shuffle(all).slice(0, count);
-  return { description, rows: rows.map((one, row) => ({ row, first: one[text] ?? '', hasFinding: one[label] === 'yes' })) };
+  return {
+    description,
+    rows: rows.map((one, row) => ({ row, first: one[text] ?? '', hasFinding: one[label] === 'yes' })),
+  };
 }
 
 const clots = 'deep vein thrombosis or pulmonary embolism';
@@ -99,7 +102,7 @@ async function withoutLabels(text: string): Promise<Model> {
 
 async function trained(text: string, rows: readonly Row[]): Promise<Model> {
   const { head, ...given } = expectDefined((await described(text)).start ?? undefined, 'start');
-  const start = values.undescribed ? undefined : given;
+  const start = values['without-keywords'] ? undefined : given;
   const train = rows.map(({ row, first, hasFinding }) => ({
     ids: [row],
     typeIds: [],
@@ -113,7 +116,12 @@ async function trained(text: string, rows: readonly Row[]): Promise<Model> {
     ['weight', { shape: [2, shape.width], values: head.subarray(0, -2) }],
     ['bias', { shape: [2], values: head.subarray(-2) }],
   ]);
-  const task = { ...singleLabelEvaluator(findingLabels), ...space, describedLabels: ['yes'], headTensors: [...initial.keys()] };
+  const task = {
+    ...singleLabelEvaluator(findingLabels),
+    ...space,
+    describedLabels: ['yes'],
+    headTensors: [...initial.keys()],
+  };
   const site = new LinearSite({ ...space, train, encoder, keepsIdentifiers: true });
   const { adapter, words, decision } = (await site.run(fitLinearStage(task, initial, true))).model;
   const fitted = Float64Array.from([...adapter.values()].flatMap((tensor) => [...tensor.values]));
@@ -147,7 +155,8 @@ async function proposed(description: string, rows: readonly Row[], count: number
 }
 
 async function modelOf(way: string, description: string, pool: readonly Row[]): Promise<Model> {
-  const some = (hasFinding: boolean, count: number) => pool.filter((one) => one.hasFinding === hasFinding).slice(0, count);
+  const some = (hasFinding: boolean, count: number) =>
+    pool.filter((one) => one.hasFinding === hasFinding).slice(0, count);
   if (way === '0') return await withoutLabels(description);
   if (way === '30') return await trained(description, [...some(true, 4), ...some(false, 26)]);
   return await trained(description, way === 'all' ? pool : await proposed(description, pool, Number(way)));
@@ -160,7 +169,12 @@ async function measure(way: string, { description, rows }: Finding, draw: number
   for (const [half, test] of halves.entries()) {
     const said = test.map(await modelOf(way, description, halves[1 - half] ?? []));
     const truth = test.map(({ hasFinding }) => hasFinding);
-    aurocs.push(binaryAuroc(said.map(({ score }) => score), truth) ?? 0.5);
+    aurocs.push(
+      binaryAuroc(
+        said.map(({ score }) => score),
+        truth,
+      ) ?? 0.5,
+    );
     counts.right += said.filter(({ isFound }, at) => isFound && truth[at]).length;
     counts.both += said.filter(({ isFound }) => isFound).length + truth.filter(Boolean).length;
   }

@@ -27,12 +27,21 @@ export const saltsTerms = ({ revision }: Revised): boolean =>
 export const hasOptionalParts = ({ revision }: Revised): boolean => revision === revisions.dense;
 
 /**
- * The linear models: the encoder's head, a second head that starts from the labels' descriptions, naive-Bayes-weighted words,
+ * The linear models: the encoder's head, a second head that starts from the labels' descriptions, the same with their keywords, naive-Bayes-weighted words,
  * naive-Bayes-weighted character n-grams, the overlap of a pair's texts, and plain TF-IDF of words and of character n-grams.
  */
-export const linearParts = ['head', 'described', 'words', 'chars', 'overlap', 'baseline', 'baselineChars'] as const;
+export const linearParts = [
+  'head',
+  'described',
+  'keywords',
+  'words',
+  'chars',
+  'overlap',
+  'baseline',
+  'baselineChars',
+] as const;
 export type LinearPart = (typeof linearParts)[number];
-export const isHead = (part: LinearPart) => part === 'head' || part === 'described';
+export const isHead = (part: LinearPart) => part === 'head' || part === 'described' || part === 'keywords';
 export const isPlainTfIdf = (part: LinearPart) => part === 'baseline' || part === 'baselineChars';
 
 const kinds = z.array(z.enum(['words', 'chars'])).max(2);

@@ -63,6 +63,8 @@ function linearTraffic(
   const features = {
     head,
     described,
+    // It takes the place of `described`, whose size includes it.
+    keywords: 0,
     words: weighted(words),
     chars: weighted(chars),
     overlap: overlapWidth,

@@ -94,7 +94,7 @@ export async function startFromDescriptions(
   const describedLabels = labels.filter((_, index) => byIndex.has(index));
   const described = { ...recipe, describedLabels, ...(schedule && { dpSgd: schedule }) };
   const hasKeywords = earlier ? earlier.keywords !== undefined : canReadKeywords(recipe);
-  const favoursLists = recipe.statements !== undefined && (hasKeywords || privacy !== undefined);
+  const favoursLists = recipe.statements !== undefined && privacy !== undefined;
   const scale = logitsPerSpread[headScaleOf(described)];
   await withPlainSession(checkpoint, definition, (session) =>
     describeHead(session, checkpoint.tokenizer(), byIndex, initial, scale, favoursLists),

@@ -30,15 +30,20 @@ test(
       await page.getByLabel('What are you looking for?').fill('broken hip');
       await page.keyboard.press('Enter');
       await soon(letter.locator('mark')).toContainText('broken hip');
-      await expect(page.getByText('This finds mentions')).toBeVisible();
+      await expect(page.getByText(/^Not measured The description finds [1-9]/)).toBeVisible();
       await soon(page.getByText('Still ranking')).toBeHidden();
       const match = page.getByRole('list', { name: 'Best matches' }).getByRole('button').last();
-      const passage = (await match.textContent()) ?? '';
+      const passage = (await match.locator('.passage').textContent()) ?? '';
       const before = (await letter.textContent()) ?? '';
       await match.click();
       // Several letters share a passage, and a key that is pressed before the chosen letter appears is dropped.
       await soon(letter).not.toHaveText(before);
       await soon(letter.locator('mark')).toHaveText(passage);
+      await page.getByRole('button', { name: 'Ranked list…' }).click();
+      const list = page.getByRole('dialog', { name: 'Ranked list' });
+      await expect(list.getByRole('listitem')).toHaveCount(50);
+      await expect(list.getByRole('listitem').first()).toContainText(/broken hip.*Affirmed/);
+      await page.keyboard.press('Escape');
       await labelByKeys(app, 60);
       await soon(page.getByText(/too few positives or negatives .* in 15 texts/)).toBeVisible();
       await page.getByRole('button', { name: 'Learning curve…' }).click();

@@ -42,7 +42,8 @@ function meanOf(vectors: readonly Float64Array[]): Float64Array {
  * @param descriptions The description of each label, by the label's index.
  * @param parameters They end with the head: the weights [classes, width], followed by the biases.
  * @param logitsPerSpread The head's scale (./description-start.ts).
- * @param favoursLists True to give a higher score to a list of past conditions. If it is one window, each is faint in its vector.
+ * @param favoursLists True to give a higher score to a list of past conditions. If it is one window, each is faint in its vector, and
+ * DP-SGD cannot learn to make up for that.
  */
 export async function describeHead(
   session: ModelSession,
@@ -67,9 +68,7 @@ export async function describeHead(
   const deviations = neutral.map((vector) => minus(vector, centre));
   const spread = Math.sqrt(deviations.reduce((sum, deviation) => sum + dot(deviation, deviation), 0) / neutral.length);
   const { lists, singles } = listsAndSingleStatements();
-  const listing =
-    favoursLists ? unit(minus(meanOf(await read(lists)), meanOf(await read(singles))))
-      : [];
+  const listing = favoursLists ? unit(minus(meanOf(await read(lists)), meanOf(await read(singles)))) : [];
   const directionOf = async (description: string): Promise<Float64Array> => {
     const affirmed = meanOf(await read(affirmingSentences(description)));
     const affirmation = unit(minus(affirmed, meanOf(await read(nonAffirmingSentences(description)))));

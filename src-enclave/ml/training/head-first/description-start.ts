@@ -25,15 +25,12 @@ export const headScaleOf = ({ privacy, dpSgd }: Pick<Recipe, 'privacy' | 'dpSgd'
 const start = { logitsPerSpread: 4, bias: -4.5 };
 const logitOfStatus: Readonly<Record<MentionStatus, number>> = { affirmed: 6, past: 6, uncertain: 5.5, denied: 1.5 };
 
-/** DP-SGD trains only the head, which must be able to overrule these. They are in spreads. */
-const privateWeights: Readonly<Record<MentionStatus, number>> = {
-  affirmed: Number(process.env['KW'] ?? 0.16),
-  past: Number(process.env['KW'] ?? 0.16) * 0.8,
-  uncertain: Number(process.env['KW'] ?? 0.16) * 0.5,
-  denied: 0,
-};
-
-const privateBias = -Number(process.env['KB'] ?? 0);
+/**
+ * DP-SGD trains only the head, so the keywords' logits are fixed. These are the logits of an affirmed keyword and of the bias, in spreads.
+ * The head of a single label learns enough to be harmed by misleading keywords, so they count less there.
+ */
+const privateScales = { oneLabel: { keyword: 0.08, bias: -0.04 }, allLabels: { keyword: 0.3, bias: -0.12 } };
+const privateShares: Readonly<Record<MentionStatus, number>> = { affirmed: 1, past: 0.8, uncertain: 0.5, denied: 0 };
 
 /** The F1 of a calibrated model is highest at half that F1 (Lipton et al. 2014, arXiv 1402.1892), and descriptions reach about two thirds. */
 export const startThreshold = 1 / 3;
@@ -80,9 +77,11 @@ export const onlyKeywords = (keywords: KeywordHead, classes: number): WordHead =
 
 /** Returns the fixed keywords of a model that is trained with differential privacy, or null for any other. */
 export function privateKeywords(recipe: Described): WordHead | null {
-  if (recipe.keywords === undefined || recipe.privacy === undefined) return null;
-  const scale = logitsPerSpread[headScaleOf(recipe)];
-  const head = onlyKeywords(keywordHead(recipe, (status) => scale * privateWeights[status]), recipe.labels?.length ?? 0);
-  for (const label of placesOf(recipe)) head.bias[label] = scale * privateBias;
+  const kind = headScaleOf(recipe);
+  if (recipe.keywords === undefined || kind === 'unprotected') return null;
+  const [scale, { keyword, bias }] = [logitsPerSpread[kind], privateScales[kind]];
+  const keywords = keywordHead(recipe, (status) => scale * keyword * privateShares[status]);
+  const head = onlyKeywords(keywords, recipe.labels?.length ?? 0);
+  for (const label of placesOf(recipe)) head.bias[label] = scale * bias;
   return head;
 }

@@ -6,7 +6,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import { hasOptionalParts, type LinearPart, type Revised } from '../../../common/wire/linear-sums.ts';
+import { hasOptionalParts, isHead, type LinearPart, type Revised } from '../../../common/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { describedWeights } from './described-prior.ts';
 import { fitBlends, fitDecisions, type FittedBlend } from './fit-blend.ts';
@@ -20,7 +20,7 @@ import { baselinePriors, chooseBaseline, plainPartsOf, wordPartsOf, type Baselin
 import { asWordHead, headOf, outOfFold, plus, unblend, withHead, withScales } from './saved-form.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
 import { onlyKeywords, startThreshold, type DescriptionStart } from '../head-first/description-start.ts';
-import { splitKeywordPart, trustsDescriptions } from './keyword-part.ts';
+import { isBlendBetter, keywordStartOf, splitKeywordPart, trustsDescriptions } from './keyword-part.ts';
 
 /** Everything that `predict` needs. The logits of `words` are added to the adapter's, and `decision` is fitted to that sum. */
 export type CompleteModel = {
@@ -78,10 +78,6 @@ export const hasBias = ({ headTensors }: LinearTask): boolean => headTensors.len
 const { maxLossShare, minUnsolvedRows, unsolvedLossShare } = tuningConstants.linearStage;
 /** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
 const costOfWords = 2;
-/** With few positives, the best of several blends wins by chance, so it must beat the corrected description by this many nats. */
-const costOfBlending = Number(process.env['COST'] ?? 4);
-/** The first rows are often proposed because the description is unsure of them, and a threshold that suits them suits no other text. */
-const minRowsToBlend = 20;
 
 export type LinearStage = KeptModel & {
   /** The TF-IDF baseline, or null if it is omitted or no words were counted. */
@@ -119,6 +115,12 @@ function bestHead(heads: readonly LinearPart[], blends: readonly FittedBlend[], 
     .reduce((kept, one) => (one.loss < kept.loss ? one : kept));
 }
 
+/** @param unblended The model with keywords as it is fitted, if there are so few positives that it may be used like that. */
+function keptCandidate(chosen: ReturnType<typeof bestHead>, unblended: FittedBlend | undefined, counts: RowCounts) {
+  if (unblended === undefined || isBlendBetter(counts, chosen.loss, unblended.loss)) return chosen;
+  return { name: 'keywords' as const, headOnly: unblended, best: unblended };
+}
+
 export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsWords: boolean): Fit<LinearStage> {
   if (task.form !== undefined) return yield* extractorStage(task.form, initial);
   const initialHead = task.headTensors.map((name) => initial.get(name)).find((one) => one?.shape.length === 2);
@@ -127,16 +129,14 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
     hasOptionalParts(task) && isDescribed.includes(true)
       ? initialHead && describedWeights(initialHead, isDescribed)
       : undefined;
-  const initialValues = task.headTensors.flatMap((name) => initial.get(name) ?? []).toSorted((a, b) => b.shape.length - a.shape.length);
-  const keywordStart = task.start && { ...task.start, head: Float32Array.from(initialValues.flatMap(({ values }) => [...values])) };
-  const heads: readonly LinearPart[] = described ? ['head', 'described'] : ['head'];
+  const keywordStart = keywordStartOf(task, initial);
+  const asked: readonly LinearPart[] = described ? ['head', keywordStart ? 'keywords' : 'described'] : ['head'];
   const ofWords = countsWords ? wordPartsOf(task) : [];
   const hasBaseline = countsWords && !task.omitsBaseline;
-  const parts: readonly LinearPart[] = [...heads, ...ofWords, ...(hasBaseline ? plainPartsOf(task) : [])];
   const fitted = yield* fitParts({
     ...task,
     classes: task.labels.length,
-    parts,
+    parts: [...asked, ...ofWords, ...(hasBaseline ? plainPartsOf(task) : [])],
     width: initialHead?.shape[1] ?? 0,
     described,
     keywordStart,
@@ -144,41 +144,54 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
     lacksBias: !hasBias(task),
   });
   const { outputs, counts } = fitted;
+  const parts = fitted.parts.map(({ name }) => name);
+  const heads = parts.filter(isHead);
   const { heldOut, meanOf, priorFor, priorLoss: pooledLoss } = outOfFold(fitted, task);
   const partOf = (name: LinearPart): FittedPart => expectDefined(fitted.parts[parts.indexOf(name)], name);
 
   const ofHeads = heads.flatMap((name) =>
     [[name], [name, ...ofWords]].map((names) =>
       // The logits of the model with keywords already have the label prior.
-      priorFor(names, name === 'described' && keywordStart ? 1 - 1 / names.length : 1),
+      priorFor(names, name === 'keywords' ? 1 - 1 / names.length : 1),
     ),
   );
   const ofCandidates = hasBaseline ? baselinePriors(task, fitted) : [];
   // The hospitals' intercepts lower the loss by themselves, so a model must beat the blend of nothing else.
   const ofNothing = task.hasIntercepts ? [priorFor([])] : [];
-  const ofStart = keywordStart && trustsDescriptions(keywordStart, fitted) ? [{ centre: meanOf(['described'], 0), precision: null }] : [];
+  const isTrusted = keywordStart && heads.includes('keywords') && trustsDescriptions(keywordStart, fitted);
+  const ofStart = isTrusted ? [{ centre: meanOf(['keywords'], 0), precision: null }] : [];
   const blends = [...(yield* fitBlends(heldOut, [...ofHeads, ...ofCandidates, ...ofNothing, ...ofStart], task))];
-  const unblended = ofStart.length > 0 ? blends.pop() : undefined;
+  const unblended = isTrusted ? blends.pop() : undefined;
   const priorLoss = task.hasIntercepts ? expectDefined(blends.pop(), 'blend').loss : pooledLoss;
   const baseline = hasBaseline ? chooseBaseline(task, fitted, blends.slice(ofHeads.length)) : null;
-  const chosen = bestHead(heads, blends, countsWords);
-  const hasFewLabels = unblended !== undefined && (counts.rows < minRowsToBlend || unblended.loss < chosen.loss + costOfBlending);
-  const { name: keptHead, headOnly, best } = hasFewLabels ? { name: 'described' as const, headOnly: unblended, best: unblended } : chosen;
+  const { name: keptHead, headOnly, best } = keptCandidate(bestHead(heads, blends, countsWords), unblended, counts);
+  const hasFewLabels = best === unblended;
   const hasWords = best !== headOnly;
   const alone = unblend(heldOut, headOnly.blend, hasBias(task) && !hasFewLabels, parts.indexOf(keptHead));
   const together = unblend(heldOut, best.blend, (hasBias(task) || hasWords) && !hasFewLabels, parts.indexOf(keptHead));
   const toDecide = [together.calibrated, ...(baseline ? [baseline.blend] : [])];
-  const [decision, ofBaseline = null] = yield* fitDecisions(heldOut, toDecide, { ...task, heldOutRows: counts.rows }, hasFewLabels ? startThreshold : undefined);
+  const [decision, ofBaseline = null] = yield* fitDecisions(
+    heldOut,
+    toDecide,
+    { ...task, heldOutRows: counts.rows },
+    hasFewLabels ? startThreshold : undefined,
+  );
 
   // The adapter has the bias that is best without words, for programs that load it with PEFT alone.
-  const both = keptHead === 'described' && keywordStart ? splitKeywordPart(outputs, partOf(keptHead), keywordStart.keywords) : null;
+  const both =
+    keptHead === 'keywords' && keywordStart ? splitKeywordPart(outputs, partOf(keptHead), keywordStart.keywords) : null;
   const head = headOf(outputs, both?.head ?? partOf(keptHead));
   const adapter = withHead(initial, task, ({ length }, isBias) =>
     isBias ? plus(head.slice(-length), alone.shift) : head.slice(0, length),
   );
   const factors = ofWords.map((name) => together.factorsOf(parts.indexOf(name)));
   const terms = hasWords ? asWordHead(outputs, ofWords.map(partOf), factors) : null;
-  const words = both === null ? terms : terms ? { ...terms, keywords: both.keywords } : onlyKeywords(both.keywords, outputs.classes);
+  const words =
+    both === null
+      ? terms
+      : terms
+        ? { ...terms, keywords: both.keywords }
+        : onlyKeywords(both.keywords, outputs.classes);
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
   const isUnsolved = best.loss > unsolvedLossShare * priorLoss && counts.rows >= minUnsolvedRows;

@@ -27,23 +27,26 @@ type Part = Rescaling &
     readonly units: NamedTensor;
     /** If set, only these cells of the weights and gradients are sent. */
     readonly cells?: NamedTensor;
-    readonly penalisesBias?: true;
   };
 
 function* describeParts(options: PartsOptions, facts: RowFacts): Fit<readonly Part[]> {
-  const { width, keywordStart } = options;
+  const { width } = options;
   const { outputs, counts, maxCount, models, vocabularies, units } = facts;
   const head = facts.headRescaling(outputCount(outputs));
   const asked = vocabularies.filter(({ kind }) => options.parts.includes(kind));
   const weighed = yield* withCounting(asked, (words) => informationOf(words, outputs, maxCount), options);
   const factors = yield* fitRatios(weighed, outputs, { ...counts, models, maxCount });
 
-  return options.parts.map((name): Part => {
+  const names = options.parts.map((name) =>
+    name === 'keywords' && !facts.hasUsefulKeywords && options.described ? 'described' : name,
+  );
+  return names.map((name): Part => {
     if (name === 'head') return { name, vocabulary: null, width, units: units.head, ...head };
-    if (name === 'described' && keywordStart) {
+    if (name === 'keywords') {
+      const keywordStart = expectDefined(options.keywordStart, 'keywords');
       const around = aroundKeywordStart(head, keywordStart, outputs);
       const all = width + keywordWidth(keywordStart.keywords.descriptions);
-      return { name, vocabulary: null, width: all, units: units.head, penalisesBias: true, ...around };
+      return { name, vocabulary: null, width: all, units: units.head, ...around };
     }
     if (name === 'described') {
       const around = aroundDescriptions(head, expectDefined(options.described, 'described head'), outputs);
@@ -97,8 +100,8 @@ function withPenalty({ value, gradient }: Evaluation, point: Float64Array, penal
 
 export function* fitParts(options: PartsOptions): Fit<FittedParts> {
   const facts = yield* describeRows(options);
-  const { outputs, counts, matched, models, labelWeights } = facts;
-  if (isForManyLabels(options)) return { outputs, counts, matched, parts: yield* fitColumns(options, facts) };
+  const { outputs, counts, hasUsefulKeywords, models, labelWeights } = facts;
+  if (isForManyLabels(options)) return { outputs, counts, hasUsefulKeywords, parts: yield* fitColumns(options, facts) };
   const parts = yield* describeParts(options, facts);
   const count = outputCount(outputs);
   const ofPart = <Item>(all: readonly Item[], part: Part): readonly Item[] =>
@@ -138,7 +141,7 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
       const penalty = penaltyOf(part.name, outputs, options);
       return pointsOf(part).map((point, model) => {
         const plain = { value: (losses[model] ?? 0) / wideUnits, gradient: gradientOf(matrix, part, model, count) };
-        return withPenalty(plain, point, penalty, part.penalisesBias ? 0 : count);
+        return withPenalty(plain, point, penalty, part.name === 'keywords' ? 0 : count);
       });
     });
   }
@@ -159,5 +162,5 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
       tensors: tensorsOf(part, own),
     };
   });
-  return { outputs, counts, matched, parts: fitted };
+  return { outputs, counts, hasUsefulKeywords, parts: fitted };
 }

@@ -2,13 +2,14 @@
 // pulls every weight, the bias too, toward what the descriptions say, and rows are not balanced. Ten labels, however they were chosen, then
 // change little, and many labels decide for themselves.
 
-import { meanOf, sumOf } from '../../../common/base/sums.ts';
+import type { NamedTensors } from '../../../common/base/named-tensors.ts';
+import { meanOf, sumBy, sumOf } from '../../../common/base/sums.ts';
 import { keywordFeatures, type KeywordHead } from '../../model/heads/keyword-head.ts';
 import type { SparseRow } from '../../model/heads/word-head.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { DescriptionStart } from '../head-first/description-start.ts';
 import { outputCount, toClasses, toOutputs, type Outputs } from './outputs.ts';
-import type { FittedPart, FittedParts } from './parts.ts';
+import type { FittedPart, FittedParts, RowCounts } from './parts.ts';
 import type { Rescaling } from './rescaling.ts';
 
 /** How far the penalty lets each kind of weight move, relative to those of the standardised vectors. */
@@ -28,7 +29,9 @@ export function startWeights({ head, labels, keywords, factor, bias }: KeywordSt
       weights[feature * classes + label] = factor * (head[label * width + feature] ?? 0);
     weights[weights.length - classes + label] = factor * (head[width * classes + label] ?? 0) + bias;
   }
-  const rows = Array.from({ length: weights.length / classes }, (_, row) => weights.subarray(row * classes, (row + 1) * classes));
+  const rows = Array.from({ length: weights.length / classes }, (_, row) =>
+    weights.subarray(row * classes, (row + 1) * classes),
+  );
   return Float64Array.from(rows.flatMap((row) => [...toOutputs(outputs, row)]));
 }
 
@@ -73,8 +76,11 @@ export function withKeywords(windows: readonly SparseRow[], keywords: readonly n
   });
 }
 
-/** Counts the rows of each described label that its keywords find. @param keywords The features of each row. */
-export function matchedPositives(
+/**
+ * Counts the rows that the keywords of each described label find: those with the label, and then those without it.
+ * @param keywords The features of each row.
+ */
+export function matchCounts(
   { labels, keywords: { descriptions } }: Pick<DescriptionStart, 'labels' | 'keywords'>,
   rows: readonly Targeted[],
   keywords: readonly (readonly number[])[],
@@ -82,7 +88,11 @@ export function matchedPositives(
   const features = keywordFeatures(descriptions);
   const isFound = (row: number, description: number): boolean =>
     (keywords[row] ?? []).some((place) => features[place]?.description === description && !features[place].status);
-  return labels.map((label, at) => rows.filter((text, row) => labelsOf(text).includes(label) && isFound(row, at)).length);
+  return [true, false].flatMap((hasLabel) =>
+    labels.map(
+      (label, at) => rows.filter((text, row) => labelsOf(text).includes(label) === hasLabel && isFound(row, at)).length,
+    ),
+  );
 }
 
 /** Separates the model's weights, with the shape [width + keyword features + 1, outputs], into those of a head and of its keywords. */
@@ -99,15 +109,51 @@ export function splitKeywordPart(
   };
 }
 
+/** The first rows are often proposed because the description is unsure of them, so they say little about the other texts. */
+const minRowsToJudge = 20;
+/** The keywords must find this share of the positives. Otherwise the description does not say what the labels mean. */
+const minRecall = 1 / 4;
+/** If most of their matches are wrong, they must at least match a positive this many times as often as a negative. */
+const minLikelihoodRatio = 5;
+
+/** @param matches The totals of `matchCounts`. */
+export function areKeywordsUseful(labels: readonly number[], counts: RowCounts, matches: Float64Array): boolean {
+  const [right, wrong] = [sumOf([...matches.subarray(0, labels.length)]), sumOf([...matches.subarray(labels.length)])];
+  const positives = sumBy(labels, (label) => counts.labels[label] ?? 0);
+  const negatives = labels.length * counts.rows - positives;
+  const isSpecific = right >= wrong || right * negatives >= minLikelihoodRatio * wrong * positives;
+  return right >= minRecall * positives && (isSpecific || counts.rows < minRowsToJudge);
+}
+
 /** With fewer positives than this for each label, calibrating and choosing a threshold lose more than they gain. */
 const minCasesToBlend = 20;
-/** The keywords must find this share of the positives. Otherwise the description does not say what the labels mean. */
-const minMatchedShare = 1 / 4;
+/** With few positives, the best of several blends wins by chance, so its held-out loss must be lower by this many nats. */
+const costOfBlending = 4;
 
 /** Returns true if the model may be used as it is fitted, without a blend or a threshold of its own. */
-export function trustsDescriptions({ labels }: DescriptionStart, { outputs, counts, matched }: FittedParts): boolean {
-  const positives = labels.map((label) => counts.labels[label] ?? 0);
-  const cases = meanOf(positives.map((count) => Math.min(count, counts.rows - count)));
+export function trustsDescriptions(
+  { labels }: DescriptionStart,
+  { outputs, counts, hasUsefulKeywords }: FittedParts,
+): boolean {
+  const cases = meanOf(
+    labels.map((label) => Math.min(counts.labels[label] ?? 0, counts.rows - (counts.labels[label] ?? 0))),
+  );
   const coversLabels = !outputs.isMultiLabel || labels.length === outputs.classes;
-  return coversLabels && cases < minCasesToBlend && sumOf(matched) >= minMatchedShare * sumOf(positives);
+  return hasUsefulKeywords && coversLabels && cases < minCasesToBlend;
+}
+
+/** Returns true if a blend is clearly better than a model that `trustsDescriptions` allows. */
+export const isBlendBetter = ({ rows }: RowCounts, blendLoss: number, ownLoss: number): boolean =>
+  rows >= minRowsToJudge && blendLoss + costOfBlending <= ownLoss;
+
+/** Returns the start of a linear stage whose adapter has these initial tensors, or undefined if it reads no keywords. */
+export function keywordStartOf(
+  { start, headTensors }: { readonly start?: DescriptionStart | undefined; readonly headTensors: readonly string[] },
+  initial: NamedTensors,
+): KeywordStart | undefined {
+  // The weights, which have two axes, come before the bias.
+  const tensors = headTensors
+    .flatMap((name) => initial.get(name) ?? [])
+    .toSorted((a, b) => b.shape.length - a.shape.length);
+  return start && { ...start, head: Float32Array.from(tensors.flatMap(({ values }) => [...values])) };
 }

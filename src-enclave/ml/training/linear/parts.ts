@@ -18,7 +18,7 @@ import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs
 import { standardised, withoutBias, type Rescaling } from './rescaling.ts';
 import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
-import type { KeywordStart } from './keyword-part.ts';
+import { areKeywordsUseful, type KeywordStart } from './keyword-part.ts';
 
 /**
  * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. `maxEvaluations` limits the
@@ -27,6 +27,7 @@ import type { KeywordStart } from './keyword-part.ts';
 export const settings = {
   head: { penalty: 0.3, maxEvaluations: 24 },
   described: { penalty: 0.3, maxEvaluations: 24 },
+  keywords: { penalty: 0.3, maxEvaluations: 24 },
   words: { penalty: 0.05, maxEvaluations: 10 },
   chars: { penalty: 0.05, maxEvaluations: 10 },
   overlap: { penalty: 0.01, maxEvaluations: 24 },
@@ -73,7 +74,7 @@ export type PartsOptions = LabelSpace &
     readonly revision?: Revised['revision'];
     /** For the part `described`: the weights [classes, width] of the described labels, and zeros for the others. */
     readonly described?: Float32Array | undefined;
-    /** Replaces `described` if the model reads keywords. */
+    /** For the part `keywords`. If the labels contradict the keywords, `described` takes its place. */
     readonly keywordStart?: KeywordStart | undefined;
   };
 
@@ -101,8 +102,8 @@ export type FittedParts = {
   readonly outputs: Outputs;
   readonly counts: RowCounts;
   readonly parts: readonly FittedPart[];
-  /** For each described label, the number of its rows that its keywords find. */
-  readonly matched: readonly number[];
+  /** True if there are keywords, and the labels agree with them. */
+  readonly hasUsefulKeywords: boolean;
 };
 
 function labelWeightsOf(outputs: Outputs, { rows, labels }: RowCounts): Float32Array {
@@ -112,7 +113,7 @@ function labelWeightsOf(outputs: Outputs, { rows, labels }: RowCounts): Float32A
   return Float32Array.from([...shares.map((share) => 0.5 / (1 - share)), ...shares.map((share) => 0.5 / share)]);
 }
 
-export type RowFacts = Pick<FittedParts, 'outputs' | 'counts' | 'matched'> & {
+export type RowFacts = Pick<FittedParts, 'outputs' | 'counts' | 'hasUsefulKeywords'> & {
   readonly people: number;
   /** The limit of any count of rows or people, if sites may pack their counts. */
   readonly maxCount: number | undefined;
@@ -127,21 +128,21 @@ export type RowFacts = Pick<FittedParts, 'outputs' | 'counts' | 'matched'> & {
 };
 
 export const kindOf = (part: LinearPart) =>
-  part === 'baseline' ? 'words' : part === 'baselineChars' ? 'chars' : part === 'described' ? 'head' : part;
+  part === 'baseline' ? 'words' : part === 'baselineChars' ? 'chars' : isHead(part) ? 'head' : part;
 
 export function* describeRows(options: PartsOptions): Fit<RowFacts> {
   const { classes, isMultiLabel, width, labels: names = [], minPeople = minTermPeople } = options;
   const described = options.keywordStart?.labels ?? [];
-  const next = reader((yield* sum({ kind: 'counts' }, [], { wide: 5 + classes + width + described.length })).wide);
+  const next = reader((yield* sum({ kind: 'counts' }, [], { wide: 5 + classes + width + 2 * described.length })).wide);
   const [rows = 0, people = 0, windows = 0, validationRows = 0, squares = 0] = next(5);
   const counts = { rows: Math.max(1, rows), windows, validationRows, labels: [...next(classes)] };
+  const mean = next(width).map((total) => total / wideUnits / Math.max(1, windows));
+  const hasUsefulKeywords = described.length > 0 && areKeywordsUseful(described, counts, next(2 * described.length));
   // Proposed rows can be mostly positive, but one statement is still evidence only for the described label.
-  const finding = described.length === 1 ? described[0] : undefined;
+  const finding = described.length === 1 && (hasUsefulKeywords || !options.described) ? described[0] : undefined;
   const positive = classes === 2 && !isMultiLabel ? (finding ?? findingLabel(names, counts.labels)) : null;
   const outputs = { classes, isMultiLabel, positive };
 
-  const mean = next(width).map((total) => total / wideUnits / Math.max(1, windows));
-  const matched = [...next(described.length)];
   const meanSquare = squares / 256 / Math.max(1, windows);
   const variance = mean.reduce((rest, value) => rest - value * value, meanSquare);
   const headRescaling = (count: number): Rescaling => {
@@ -161,5 +162,16 @@ export function* describeRows(options: PartsOptions): Fit<RowFacts> {
   const unitsFor = (length: number) => vectorOf(Float32Array.of(2 ** 30 / counts.rows / Math.max(1, length)));
   const units = { head: unitsFor(Math.sqrt(meanSquare)), terms: unitsFor(1) };
   const [models, labelWeights] = [options.hasFolds ? folds + 1 : 1, vectorOf(labelWeightsOf(outputs, counts))];
-  return { outputs, counts, matched, people, maxCount, models, vocabularies, labelWeights, units, headRescaling };
+  return {
+    outputs,
+    counts,
+    hasUsefulKeywords,
+    people,
+    maxCount,
+    models,
+    vocabularies,
+    labelWeights,
+    units,
+    headRescaling,
+  };
 }

@@ -39,7 +39,7 @@ import {
 import { gatherCells, scatterCells } from './selected-cells.ts';
 import { keywordPlaces, keywordWidth } from '../../model/heads/keyword-head.ts';
 import type { DescriptionStart } from '../head-first/description-start.ts';
-import { matchedPositives, withKeywords } from './keyword-part.ts';
+import { matchCounts, withKeywords } from './keyword-part.ts';
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
@@ -77,7 +77,7 @@ export type SiteOptions = LabelSpace &
     readonly termKey?: Uint8Array;
     /** Set for structured extraction. The terms of the kind `words` are then the features of the linear extractor. */
     readonly form?: Form | undefined;
-    /** The part `described` then reads the keywords too. They come from the terms, so that a server cannot search for others. */
+    /** For the part `keywords`. They come from the terms, so that a server cannot search for others. */
     readonly start?: Pick<DescriptionStart, 'labels' | 'keywords'> | undefined;
     /** Skips redaction. Only for models that are never saved or sent. */
     readonly keepsIdentifiers?: boolean;
@@ -213,14 +213,16 @@ export class BagSite {
     const valuesOf = (own: Texts) => own.map((text) => filledOf(text).values);
     const tally = form ? tallyOf(form, byPerson(train).map(valuesOf)) : [];
     const { start } = this.#options;
-    const matched = start ? matchedPositives(start, train, await this.#keywordPlaces()) : [];
+    const matched = start ? matchCounts(start, train, await this.#keywordPlaces()) : [];
     return { wide: [rows, countLabels(train, classes), sums, tally, matched] };
   }
 
   #keywordPlaces(): Promise<readonly (readonly number[])[]> {
     const { descriptions } = expectDefined(this.#options.start, 'descriptions').keywords;
     return this.#remembered('keywords', [], () =>
-      this.#each(this.#options.train, (text) => keywordPlaces(descriptions, expectDefined(jobs.sourceOf(text)[0], 'text'))),
+      this.#each(this.#options.train, (text) =>
+        keywordPlaces(descriptions, expectDefined(jobs.sourceOf(text)[0], 'text')),
+      ),
     );
   }
 
@@ -275,7 +277,7 @@ export class BagSite {
     );
     for (const part of query.parts) {
       const { rows, weights: shared, cells } = await this.#model(part, tensors, count);
-      const labelWeights = part === 'described' && this.#options.start ? balanced.map(() => 1) : balanced;
+      const labelWeights = part === 'keywords' ? balanced.map(() => 1) : balanced;
       const { units, rounded } = roundingOf(tensors, tensorIn(tensors, `${part}/units`, 1).values[0] ?? 0);
       const inputOf = (row: number) => ({
         targets: targetsOf(outputs, expectDefined(train[row], 'text')),
@@ -403,7 +405,8 @@ export class BagSite {
           values: all.subarray(at * width, (at + 1) * width),
         }));
       const rows = await this.#remembered(kind, [], () => vectors(train, this.#progress));
-      if (part !== 'described' || start === undefined) return { rows: lazyMap(rows, windowsIn), width };
+      if (part !== 'keywords') return { rows: lazyMap(rows, windowsIn), width };
+      if (start === undefined) throw malformed();
       const keywords = await this.#keywordPlaces();
       return {
         rows: lazyMap([...keywords.keys()], (row) =>

@@ -1,4 +1,4 @@
-// Scores encoded texts with the model that starts from a description, before any label and after each. It is the part `described` of the
+// Scores encoded texts with the model that starts from a description, before any label and after each. It is the part `keywords` of the
 // linear stage, so the ranking that a person sees is that of the model which `train` fits on the same labels.
 
 import { expectDefined } from '../../../common/base/expect.ts';
@@ -62,7 +62,7 @@ export async function fitDescribedModel(
   const encoder = { width, vectors: () => Promise.resolve(labelled.map(({ vectors }) => vectors)) };
   const space = { ...outputs, revision: revisionFor(findingLabels) };
   const site = new LinearSite({ ...space, train, encoder, start });
-  const fit = fitParts({ ...space, width, parts: ['described'], keywordStart: start, hasFolds: false });
+  const fit = fitParts({ ...space, width, parts: ['keywords'], keywordStart: start, hasFolds: false });
   const fitted = await site.run(fit, progress);
   return modelOf(start, expectDefined(fitted.parts[0], 'model').weights, trustsDescriptions(start, fitted));
 }

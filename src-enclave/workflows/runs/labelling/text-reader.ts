@@ -55,8 +55,7 @@ export async function openTextReader(
       },
       describe: async (description) => {
         const head = new Float32Array(initial.length);
-        const favoursLists = reading.statements !== undefined;
-        await describeHead(session, tokenizer, new Map([[1, description]]), head, logitsPerSpread.unprotected, favoursLists);
+        await describeHead(session, tokenizer, new Map([[1, description]]), head, logitsPerSpread.unprotected, false);
         return head;
       },
       dispose: async () => {
