@@ -19,6 +19,7 @@ import { createOffice, type StudyChoices } from './create-study.ts';
 import { countOptions, furtherChoices, serverOfConsortium } from './further-study.ts';
 import type { StudyRelease } from './release-to-study.ts';
 import { officeFolders } from '../../common/schemas/study/office-work.ts';
+import type { Recipe } from '../../common/schemas/recipe.ts';
 
 type Flags = Readonly<Record<string, unknown>>;
 
@@ -76,6 +77,16 @@ async function notesOn({ path, terms }: OfficeFolder, earlier: StudyTerms, left:
   return notes.filter((note) => typeof note === 'object');
 }
 
+/** A head that was trained with differential privacy has learned beside fixed keywords, so it must keep them. */
+function withKeywordsOf<Further extends Recipe>(
+  { privacy, keywords, describedLabels, dpSgd }: Recipe,
+  recipe: Further,
+): Further {
+  if (privacy === undefined || keywords === undefined) return recipe;
+  const schedule = recipe.dpSgd && { dpSgd: { ...recipe.dpSgd, fixedLabel: dpSgd?.fixedLabel } };
+  return { ...recipe, keywords, describedLabels, ...schedule };
+}
+
 /**
  * Creates the further study in `path`. The caller then submits it to the earlier one's server.
  * @param earlier The unlocked folder of the study that lost a hospital.
@@ -102,7 +113,11 @@ export async function continueStudy(
   const { choices } = await plan(flagsOf(terms, continuation, model), terms.recipe.labels, terms.recipe.form);
   // The title stays, because the hospitals' ethics approvals name it.
   const own = { id: `${terms.id.slice(0, 53)}-continued`, ...(terms.meanings && { meanings: terms.meanings }) };
-  const further = furtherChoices({ ...choices, ...own }, earlier, true);
+  const further = furtherChoices(
+    { ...choices, ...own, recipe: withKeywordsOf(terms.recipe, choices.recipe) },
+    earlier,
+    true,
+  );
   expectUsable(further, server, policy);
   // A further study keeps the protection of the office's key, so nothing is chosen.
   const { folder } = await createOffice(path, further, {

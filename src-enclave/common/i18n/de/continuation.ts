@@ -7,7 +7,7 @@ export const continuation = {
   noExactSums:
     'Sie hat keine lineare Stufe und keine gemeinsamen Ergebnisse, weil deren Differenz zu den früheren Summen den Anteil eines Krankenhauses verraten könnte. Jedes Krankenhaus testet das Modell weiterhin für sich.',
   adapterOnly:
-    'Sie übernimmt den Adapter und seinen Kopf, aber keine Wortmerkmale und keinen Schwellenwert der linearen Stufe. Vergleichen Sie beide Modelle, bevor Sie eines wählen.',
+    'Sie übernimmt den Adapter und seinen Kopf, aber keine Wortmerkmale, keine Stichwörter und keinen Schwellenwert der linearen Stufe. Vergleichen Sie beide Modelle, bevor Sie eines wählen.',
   noValidators:
     'Die validierenden Krankenhäuser nehmen nicht teil. Eine eigene Studie kann das endgültige Modell validieren.',
   epsilon:

@@ -7,7 +7,7 @@ export const continuation = {
   noExactSums:
     'It has no linear stage and no pooled results, because subtracting them from the earlier sums could reveal a hospital’s part. Each hospital still tests the model for itself.',
   adapterOnly:
-    'It takes over the adapter and its head, but no word features or threshold from the linear stage. Compare both models before you choose one.',
+    'It takes over the adapter and its head, but no word features, keywords or threshold from the linear stage. Compare both models before you choose one.',
   noValidators: 'The validating hospitals do not take part. A separate study can validate the final model.',
   epsilon:
     'It spends ε = {{own}} again. For a patient who is in all of these studies, they together spend at most ε = {{total}} (δ = {{delta}}). A hospital refuses if its privacy budget does not cover that.',

@@ -127,7 +127,7 @@ export type RowFacts = Pick<FittedParts, 'outputs' | 'counts' | 'hasUsefulKeywor
   readonly headRescaling: (count: number) => Rescaling;
 };
 
-export const kindOf = (part: LinearPart) =>
+export const kindOf = (part: LinearPart): 'head' | 'words' | 'chars' | 'overlap' =>
   part === 'baseline' ? 'words' : part === 'baselineChars' ? 'chars' : isHead(part) ? 'head' : part;
 
 export function* describeRows(options: PartsOptions): Fit<RowFacts> {

@@ -32,6 +32,7 @@ import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import { readRunPlan } from './run-folder.ts';
+import { privateKeywords } from '../../../ml/training/head-first/description-start.ts';
 
 export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly checkpoint: Checkpoint;
@@ -91,7 +92,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
                 classes: labels.length,
                 ...base,
               },
-            ).withWords(shared.words),
+            ).withWords(shared.words ?? privateKeywords(plan.recipe)),
             parameters: shared.adapter,
           };
     executor = createExecutor(

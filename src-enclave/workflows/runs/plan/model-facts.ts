@@ -18,7 +18,6 @@ import { withSession } from '../../../federation/local/open-model.ts';
 import { withQuestion } from '../../../ml/model/asked-model.ts';
 import { measureSharedDirection } from '../../../ml/training/dp/shared-direction.ts';
 import { savingsOf } from '../../../common/wire/step-compression.ts';
-import { privateKeywords } from '../../../ml/training/head-first/description-start.ts';
 
 type Shape = ReturnType<typeof statedSettings> | Recipe;
 type Layout = Pick<Recipe, 'frozenLayers' | 'split'> & { readonly labels: readonly string[] };
@@ -32,8 +31,7 @@ export function defineRecipeModel(
   const { task, labels, sparse, split, frozenLayers } = recipe;
   expectCut(split?.cut ?? frozenLayers, checkpoint.config.layers);
   const base = { task, classes: labels.length, sparse, split, frozenLayers, published };
-  const definition = defineModel(checkpoint, recipe, base);
-  return 'keywords' in recipe ? definition.withWords(privateKeywords(recipe)) : definition;
+  return defineModel(checkpoint, recipe, { ...('keywords' in recipe && recipe), ...base });
 }
 
 /** @throws Failure option-invalid if the options leave no layer to train. */
