@@ -23,6 +23,8 @@ import { simulateHere } from '../support/simulate-here.ts';
 import { FrozenModel, isLinearProbe } from '../../src-enclave/ml/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
 import { rareCodes } from './rare-codes.ts';
+import { plusWords } from '../../src-enclave/ml/model/heads/word-head.ts';
+import { wordSourcesOf } from '../../src-enclave/ml/model/heads/word-scopes.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -116,7 +118,7 @@ const known =
     ? z.map(z.string(), z.instanceof(Float32Array)).parse(deserialize(readFileSync(values.keep)))
     : new Map<string, Float32Array>();
 // oxlint-disable-next-line typescript/unbound-method
-const { vectors, predict } = ModelSession.prototype;
+const { vectors, predictor } = ModelSession.prototype;
 ModelSession.prototype.vectors = async function (texts, ...rest) {
   const keys = new Map(texts.map((text) => [text, Array.from(text.ids).join()]));
   const missing = [...keys].filter(([, key]) => !known.has(key));
@@ -128,12 +130,15 @@ ModelSession.prototype.vectors = async function (texts, ...rest) {
   for (const [place, [, key]] of missing.entries()) known.set(key, expectDefined(read[place], 'vectors'));
   return texts.map((text) => expectDefined(known.get(keys.get(text) ?? ''), 'vectors'));
 };
-/** A head alone is asked on them as well; losses are not looked at here. */
-ModelSession.prototype.predict = async function (texts, batchSize, parameters, signal) {
-  if (!isLinearProbe(this.definition)) return await predict.call(this, texts, batchSize, parameters, signal);
-  const byText = await new FrozenModel(this, parameters).logitsAt(parameters, texts);
-  const logits = Float32Array.from(byText.flatMap((row) => Array.from(row)));
-  return { logits, rowLosses: new Float32Array(texts.length), batch: { labelled: texts.length }, windowLogits: [] };
+/** A head alone is tested on the cached vectors too. Its losses are not needed here. */
+ModelSession.prototype.predictor = function (parameters, signal) {
+  if (!isLinearProbe(this.definition)) return predictor.call(this, parameters, signal);
+  return async (texts) => {
+    const byText = await new FrozenModel(this, parameters).logitsAt(parameters, texts);
+    const all = byText.map((row, at) => plusWords(row, this.definition.words, wordSourcesOf(texts[at] ?? {})));
+    const logits = Float32Array.from(all.flatMap((row) => Array.from(row)));
+    return { logits, rowLosses: new Float32Array(texts.length), batch: { labelled: texts.length }, windowLogits: [] };
+  };
 };
 
 async function run(flags: Readonly<Record<string, string | boolean>>) {

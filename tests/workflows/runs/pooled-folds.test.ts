@@ -23,7 +23,7 @@ it('counts at each fold’s threshold, but does not shift the probabilities by i
     labels: counted.labels,
     evaluator: singleLabelEvaluator(counted.labels),
     texts: { train, validation: [], test: [] },
-    plan: { recipe: { seed: 1 }, folds: 2 },
+    plan: { recipe: { seed: 1, task: 'classification', labels: counted.labels }, adapter: {}, folds: 2 },
     leakage: { inFolds: () => noLeakedRows },
   };
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Pooling the folds reads only these parts of a run.

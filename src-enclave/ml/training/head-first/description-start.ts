@@ -29,8 +29,7 @@ const logitOfStatus: Readonly<Record<MentionStatus, number>> = { affirmed: 6, pa
  * DP-SGD trains only the head, so the keywords' logits are fixed. These are the logits of an affirmed keyword and of the bias, in spreads.
  * The head of a single label learns enough to be harmed by misleading keywords, so they count less there.
  */
-const privateScales = { oneLabel: { keyword: 0.08, bias: -0.04 }, allLabels: { keyword: 0.3, bias: -0.12 } };
-const privateShares: Readonly<Record<MentionStatus, number>> = { affirmed: 1, past: 0.8, uncertain: 0.5, denied: 0 };
+const privateScales = { oneLabel: { keyword: 0.08, bias: 0 }, allLabels: { keyword: 0.3, bias: -0.12 } };
 
 /** The F1 of a calibrated model is highest at half that F1 (Lipton et al. 2014, arXiv 1402.1892), and descriptions reach about two thirds. */
 export const startThreshold = 1 / 3;
@@ -80,7 +79,7 @@ export function privateKeywords(recipe: Described): WordHead | null {
   const kind = headScaleOf(recipe);
   if (recipe.keywords === undefined || kind === 'unprotected') return null;
   const [scale, { keyword, bias }] = [logitsPerSpread[kind], privateScales[kind]];
-  const keywords = keywordHead(recipe, (status) => scale * keyword * privateShares[status]);
+  const keywords = keywordHead(recipe, (status) => (scale * keyword * logitOfStatus[status]) / logitOfStatus.affirmed);
   const head = onlyKeywords(keywords, recipe.labels?.length ?? 0);
   for (const label of placesOf(recipe)) head.bias[label] = scale * bias;
   return head;

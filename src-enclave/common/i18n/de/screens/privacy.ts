@@ -15,7 +15,7 @@ export const privacy: Translation<typeof english> = {
     description: 'Beschreibung des Labels „{{label}}“',
     descriptions: 'Beschreibungen der Labels',
     descriptionHelp:
-      'Eine Beschreibung ist optional und hilft vor allem bei wenigen Beispielen. Benennen Sie den Befund wie in den Texten, etwa „Pleuraerguss“. Kopieren Sie nichts aus einer Patientenakte, denn die Beschreibung ist nicht geschützt.',
+      'Eine Beschreibung ist optional und hilft vor allem bei wenigen Beispielen. Nennen Sie jede Bezeichnung des Befunds in den Texten, etwa „Pleuraerguss, Hydrothorax“. Kopieren Sie nichts aus einer Patientenakte, denn die Beschreibung ist nicht geschützt.',
     guesses:
       'Differential Privacy fügt beim Training Rauschen hinzu; ein kleineres ε schützt stärker. Wer das Modell und alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person.',
     budget:

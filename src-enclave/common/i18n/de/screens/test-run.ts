@@ -76,7 +76,7 @@ export const trial: Translation<typeof english> = {
   fullImport: 'Vollständiger Import …',
   quick: {
     description: 'Wonach suchen Sie?',
-    descriptionHelp: 'Zum Beispiel: Pleuraerguss',
+    descriptionHelp: 'Ergänzen Sie andere Wörter dafür, mit Kommas. Zum Beispiel: Pleuraerguss, Hydrothorax',
     noDescription: 'Geben Sie den Befund ein, den Sie suchen.',
     name: 'Ihr Name',
     noName: 'Geben Sie Ihren Namen ein. Er wird mit Ihren Labels gespeichert.',

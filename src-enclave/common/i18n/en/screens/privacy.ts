@@ -12,7 +12,7 @@ export const privacy = {
     description: 'Description of the label “{{label}}”',
     descriptions: 'Descriptions of the labels',
     descriptionHelp:
-      'A description is optional, and helps most if there are few examples. Name the finding as the texts do, such as “pleural effusion”. Do not copy from a patient’s record, because the description is not protected.',
+      'A description is optional, and helps most if there are few examples. Name the finding in each way that the texts do, such as “pleural effusion, hydrothorax”. Do not copy from a patient’s record, because the description is not protected.',
     guesses:
       'Differential privacy adds random noise during training; a smaller ε protects more. An attacker who has the model and all other records and guesses whether a given person was in the data is right at most about {{right}} times in 100; a coin is right 50 times. If the data has no patient ID, this applies to each row rather than each person.',
     budget:

@@ -71,7 +71,7 @@ export const trial = {
   fullImport: 'Full import…',
   quick: {
     description: 'What are you looking for?',
-    descriptionHelp: 'For example: pleural effusion',
+    descriptionHelp: 'Add other words for it, with commas. For example: pleural effusion, hydrothorax',
     noDescription: 'Type the finding that you are looking for.',
     name: 'Your name',
     noName: 'Type your name. It is saved with your labels.',
