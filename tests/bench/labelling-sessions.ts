@@ -24,7 +24,10 @@ export async function readOnce(all: readonly string[], descriptions: readonly st
   const isCached = cache !== undefined && existsSync(cache);
   const texts = z.map(z.string(), textSchema).parse(isCached ? deserialize(readFileSync(cache)) : new Map());
   const { size } = texts;
-  const real = await openTextReader({ cores: availableParallelism(), storeRoot: join(tmpdir(), 'no-models') }, notesModel);
+  const real = await openTextReader(
+    { cores: availableParallelism(), storeRoot: join(tmpdir(), 'no-models') },
+    notesModel,
+  );
   for (const first of all.filter((text) => !texts.has(text)))
     texts.set(first, textSchema.parse((await real.read([{ first, second: null }]))[0]));
   for (const description of descriptions.filter((text) => !texts.has(text)))

@@ -5,7 +5,14 @@ import { sayScore } from './case-messages.ts';
 import { areTooFewForVerdict, intervalOf } from '../schemas/results/confidence-intervals.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '../schemas/results/run-finding.ts';
-import { sayBaseline, sayKeywordSearch, sayExpected, sayFound, verdictOnBaseline, verdictMessages } from './verdict-messages.ts';
+import {
+  sayBaseline,
+  sayKeywordSearch,
+  sayExpected,
+  sayFound,
+  verdictOnBaseline,
+  verdictMessages,
+} from './verdict-messages.ts';
 import { writtenLines } from './generation-messages.ts';
 import { labelMessages, sayLabelled, sayWeakLabels } from './label-messages.ts';
 import { messagesOf, renderMessage, type Sentence } from './sentence.ts';

@@ -15,7 +15,8 @@ export type Mention = {
 
 /** Chinese has no spaces, so each character counts as a word. Three marks are kept, because they are cues. */
 const tokenPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+|[,;?]/gu;
-const suffix = /(?<=.{4})(?:ations?|atous|it(?:y|ies)|ies|ing|ions?|ive|o?us|ias?|ic|ism|al|e[dn]|[aeio]s|(?<!s)s|[aeioy])$/u;
+const suffix =
+  /(?<=.{4})(?:ations?|atous|it(?:y|ies)|ies|ing|ions?|ive|o?us|ias?|ic|ism|al|e[dn]|[aeio]s|(?<!s)s|[aeioy])$/u;
 const fillers = new Set(['a', 'an', 'the', 'by', 'of', 'in', 'with', 'and', 'to']);
 /** The words of a phrase may come in any order, with this many others between them. */
 const maxGap = 16;

@@ -80,8 +80,8 @@ export async function planWithLinearStage(
   const { revision, hasIntercepts } = linear;
   const rows = texts.length;
   const task = linearTaskOf(recipe, linear, [...headParameterNames]);
-  const model = { ...labelSpace, encoder, revision, hasIntercepts, start: task.start };
-  const site = new BagSite({ ...model, train: texts, validation: heldOut });
+  const options = { ...labelSpace, encoder, revision, hasIntercepts, start: task.start };
+  const site = new BagSite({ ...options, train: texts, validation: heldOut });
   const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
   const fit = async (countsWords: boolean) => {
     const stage = await site.run(

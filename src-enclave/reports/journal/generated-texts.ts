@@ -125,7 +125,8 @@ function trainingSentences(
   const where = maxEpochsRun ? methods.onAverage({ epochs: number(maxEpochsRun) }) : study && methods.onOwnDocuments;
   const sites = sitesOf(training, notice, wording);
   const adapter = `${renderMessage(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
-  const isRevised = linear?.revision !== undefined && !['not-needed', 'few-labels', 'not-reached'].includes(fineTuning ?? '');
+  const isRevised =
+    linear?.revision !== undefined && !['not-needed', 'few-labels', 'not-reached'].includes(fineTuning ?? '');
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
   const isLinearOnly = linear !== null && mode !== 'split' && (linear.isFinal === true || fineTuning === 'not-reached');
   return [

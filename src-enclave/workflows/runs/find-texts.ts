@@ -37,7 +37,12 @@ async function rank(text: string, options: FindOptions, machine: Machine, contro
   try {
     description.setHead(await reader.describe(text));
     const { oddsOf } = await fitDescribedModel(expectDefined(description.start ?? undefined, 'start'), []);
-    const rows = redactedRows({ ...options, pair: null }, options.keepIdentifiers ? null : defaultRedaction, controls, notes);
+    const rows = redactedRows(
+      { ...options, pair: null },
+      options.keepIdentifiers ? null : defaultRedaction,
+      controls,
+      notes,
+    );
     const all: { readonly odds: number; readonly found: FoundText }[] = [];
     for await (const batch of chunksOf(rows, () => textsAtOnce)) {
       const texts = await reader.read(batch, controls.signal);
@@ -59,7 +64,12 @@ async function rank(text: string, options: FindOptions, machine: Machine, contro
 }
 
 /** @throws Failure option-invalid, identifiers-refused, vault-locked, run-exists, cancelled, and those of reading the file. */
-export async function findTexts(text: string, options: FindOptions, machine: Machine, controls: FileControls): Promise<Found> {
+export async function findTexts(
+  text: string,
+  options: FindOptions,
+  machine: Machine,
+  controls: FileControls,
+): Promise<Found> {
   if (phrasesOf(text).length === 0 || text.length > maxDescriptionLength)
     throw failureFor('option-invalid', 'descriptionLength', { limit: maxDescriptionLength });
   const { out, overwrite, id: idColumn } = options;

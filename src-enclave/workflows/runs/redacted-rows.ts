@@ -26,7 +26,12 @@ export const defaultRedaction: Redaction = { masking: { style: 'words' }, isVerb
 type RowOptions = Omit<RedactOptions, 'adapter' | 'out' | 'overwrite'>;
 
 /** Yields the rows that may be used, with the identifiers in their other cells. */
-async function* usableRows(options: RowOptions, redaction: Redaction | null, controls: FileControls, notes: DataNote[]) {
+async function* usableRows(
+  options: RowOptions,
+  redaction: Redaction | null,
+  controls: FileControls,
+  notes: DataNote[],
+) {
   const { data: path, text, pair, id } = options;
   const reading = {
     encoding: options.encoding ?? undefined,
@@ -45,7 +50,13 @@ async function* usableRows(options: RowOptions, redaction: Redaction | null, con
   ];
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
   const listsIdentifiers = redaction !== null && redaction.masking.version !== versionWithoutOwnIdentifiers;
-  const readOptions = { ...reading, named, skips: isRefused, listsIdentifiers, isVerbatim: redaction?.isVerbatim ?? false };
+  const readOptions = {
+    ...reading,
+    named,
+    skips: isRefused,
+    listsIdentifiers,
+    isVerbatim: redaction?.isVerbatim ?? false,
+  };
   let [read, withdrawnRows] = [0, 0];
   for await (const { fields, row, identifiers } of readRecords(path, readOptions, { ...controls, onFinish })) {
     const cell = (name: string | null): string | null =>
@@ -71,11 +82,17 @@ async function* usableRows(options: RowOptions, redaction: Redaction | null, con
  * @param redaction Null to keep the identifiers.
  * @throws Failure identifiers-refused, vault-locked, cancelled, and those of reading the file.
  */
-export async function* redactedRows(options: RowOptions, redaction: Redaction | null, controls: FileControls, notes: DataNote[]) {
+export async function* redactedRows(
+  options: RowOptions,
+  redaction: Redaction | null,
+  controls: FileControls,
+  notes: DataNote[],
+) {
   const items = usableRows(options, redaction, controls, notes);
   try {
     if (redaction === null) {
-      for await (const { row, id, texts } of items) yield { row, id, first: texts.first, second: texts.second, isChanged: false };
+      for await (const { row, id, texts } of items)
+        yield { row, id, first: texts.first, second: texts.second, isChanged: false };
       return;
     }
     // The task only decides what happens to a label, and these rows have none.

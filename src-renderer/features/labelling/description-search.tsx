@@ -43,16 +43,29 @@ export function DescriptionSearch({ dataset, view, describe, choose }: Descripti
           {t('labelling.search.submit')}
         </Button>
       </Form>
-      {search === null ? <p className="t2 sm">{t('labelling.search.example')}</p> : <SearchResult summary={search} isDone={isDone} />}
+      {search === null ? (
+        <p className="t2 sm">{t('labelling.search.example')}</p>
+      ) : (
+        <SearchResult summary={search} isDone={isDone} />
+      )}
       {description === null || progress.hasModelFailed ? null : (
         <>
-          {matches.length === 0 ? null : <MatchList rows={matches} label={t('labelling.search.matches')} choose={choose} />}
+          {matches.length === 0 ? null : (
+            <MatchList rows={matches} label={t('labelling.search.matches')} choose={choose} />
+          )}
           {candidates === 0 ? null : (
             <Button size="sm" onPress={() => setListOpen(true)}>
               {t('labelling.search.all')}
             </Button>
           )}
-          {isListOpen && <RankedList dataset={dataset} progress={progress.ranking} choose={choose} onClose={() => setListOpen(false)} />}
+          {isListOpen && (
+            <RankedList
+              dataset={dataset}
+              progress={progress.ranking}
+              choose={choose}
+              onClose={() => setListOpen(false)}
+            />
+          )}
           {isDone && matches.length > 0 ? null : (
             <p className="t2 sm num">
               {isDone

@@ -7,7 +7,8 @@ import { keywordSearch, phrasesOf, strongestOf } from '../../../src-enclave/comm
 import { keywordPlaces } from '../../../src-enclave/ml/model/heads/keyword-head.ts';
 import { samplePath } from '../../../src-enclave/workflows/runs/run-data.ts';
 
-const statusIn = (description: string, text: string) => strongestOf(keywordSearch(phrasesOf(description))(text))?.status;
+const statusIn = (description: string, text: string) =>
+  strongestOf(keywordSearch(phrasesOf(description))(text))?.status;
 
 const statuses = [
   ['Small left pleural effusion.', 'affirmed'],
@@ -79,7 +80,11 @@ print(json.dumps([keyword_features(descriptions, text) for text in texts]))`;
 
 it.runIf(spawnSync('python3', ['--version']).status === 0)('has a Python port that gives the same result', () => {
   const letters = parse<{ letter: string }>(readFileSync(samplePath('letters')), { columns: true }).slice(0, 100);
-  const texts = [...statuses.map(([text]) => text), ...spellings.map(([, text]) => text), ...letters.map(({ letter }) => letter)];
+  const texts = [
+    ...statuses.map(([text]) => text),
+    ...spellings.map(([, text]) => text),
+    ...letters.map(({ letter }) => letter),
+  ];
   const descriptions = [
     'pleural effusion',
     'deep vein thrombosis or pulmonary embolism, DVT, PE, clot',

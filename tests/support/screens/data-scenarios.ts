@@ -82,6 +82,27 @@ export const dataScenarios: readonly Scenario[] = [
     press: 'Learning curve…',
   },
   {
+    name: 'labelling-ranked',
+    place: '#/review/discharge-letters-2021-24',
+    state: () => withData({ registered: withCard({ toLabel }) }),
+    press: 'Ranked list…',
+  },
+  {
+    name: 'labelling-too-little',
+    place: '#/review/discharge-letters-2021-24',
+    state: () => {
+      const counts = { found: 1, denied: 0 };
+      const search = { searched: 225, ...counts, phrases: [{ phrase: 'sundowning', ...counts }] };
+      const labelling = {
+        ...labellingView,
+        description: 'sundowning',
+        search,
+        matches: labellingView.matches.slice(2, 3),
+      };
+      return withData({ registered: withCard({ toLabel }), labelling });
+    },
+  },
+  {
     name: 'labelling-several',
     place: '#/review/discharge-letters-2021-24',
     state: () =>

@@ -13,7 +13,8 @@ const rowOf = (first: string, row: number) => ({ row, first, second: null, part:
 
 it('counts the texts that affirm each phrase, and those that only deny it', () => {
   const description = new Description('effusion, hydrothorax');
-  for (const text of ['An effusion.', 'No effusion.', 'No effusion, but a hydrothorax.', 'Well.']) description.search([text]);
+  for (const text of ['An effusion.', 'No effusion.', 'No effusion, but a hydrothorax.', 'Well.'])
+    description.search([text]);
   expect(description.summary).toEqual({
     searched: 4,
     found: 2,
@@ -36,7 +37,8 @@ it('finds and highlights a passage in other words with the built-in model', asyn
   const filler = 'The wound healed well. She walked with a frame and took her usual tablets. '.repeat(8);
   const passage = 'She suffered a myocardial infarction.';
   const pool = [filler, `${filler}${passage} ${filler}`, `${filler}He broke his wrist.`].map(rowOf);
-  const openReader = async () => await openTextReader({ cores: 1, storeRoot: join(tmpdir(), 'no-models') }, 'minilm-notes');
+  const openReader = async () =>
+    await openTextReader({ cores: 1, storeRoot: join(tmpdir(), 'no-models') }, 'minilm-notes');
   const learner = new ActiveLearner({ ...options, pool, answered: new Set(), openReader });
   onTestFinished(async () => await learner.end());
   learner.describe('heart attack');
@@ -87,7 +89,8 @@ it('proposes matches and other rows in turn, and lets their labels overrule a mi
   const learner = new ActiveLearner({ ...options, ...modelsInTest, pool, answered: given });
   learner.describe('ulcer, sore');
   await learner.settled();
-  const oddsOf = (row: number) => learner.ranking.models.described?.oddsOf(expectDefined(learner.ranking.texts.get(row), 'text'));
+  const oddsOf = (row: number) =>
+    learner.ranking.models.described?.oddsOf(expectDefined(learner.ranking.texts.get(row), 'text'));
   expect([0, 1, 2].map((row) => Math.sign(oddsOf(row) ?? 0))).toEqual([1, 1, -1]);
   while (given.size < 10) {
     const { next } = expectDefined(learner.next() ?? undefined, 'row');

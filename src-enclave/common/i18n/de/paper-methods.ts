@@ -68,7 +68,8 @@ export const methods = {
   linearWithWords:
     'Zuerst wurden klassengewichtete logistische Regressionen an die Text-Embeddings des eingefrorenen Modells, an Wörter und an Zeichen-N-Gramme angepasst; eine Kreuzvalidierung in den Trainingsdaten bestimmte ihre Mischung.',
   described: 'Der Klassifikationskopf wurde mit einer kurzen Beschreibung dieser Labels initialisiert: {{labels}}.',
-  keywords: 'Das Modell las außerdem, ob ein Text die Ausdrücke dieser Beschreibungen bejahte, bezweifelte oder verneinte.',
+  keywords:
+    'Das Modell las außerdem, ob ein Text die Ausdrücke dieser Beschreibungen bejahte, bezweifelte oder verneinte.',
   describedHead:
     'Der Kopf wurde mit und ohne die Beschreibungen angepasst; eine Kreuzvalidierung wählte zwischen beiden.',
   overlap:
@@ -179,7 +180,8 @@ export const methods = {
     'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF). Eine Kreuzvalidierung wählte zwischen einfachem TF-IDF und einer Mischung der Wortmodelle der linearen Stufe.',
   textMeasures:
     'Die Perplexität wurde an allen Testdokumenten berechnet. Kennzahlen für generierten Text beruhen auf der in den Tabellen genannten Zahl von Antworten.',
-  keywordBaseline: 'Die Stichwortsuche gab einem Text jedes Label, dessen Beschreibung er erwähnte, sofern Regeln nach Art von ConText die Erwähnung nicht als verneint, hypothetisch oder auf Angehörige bezogen einstuften.',
+  keywordBaseline:
+    'Die Stichwortsuche gab einem Text jedes Label, dessen Beschreibung er erwähnte, sofern Regeln nach Art von ConText die Erwähnung nicht als verneint, hypothetisch oder auf Angehörige bezogen einstuften.',
   baseline: 'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF).',
   alone: 'Zum Vergleich wurden lokale Modelle mit den Daten je eines Krankenhauses trainiert.',
   pooling:

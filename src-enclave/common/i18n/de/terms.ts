@@ -91,7 +91,8 @@ export const terms = {
       'die lineare Stufe passt den Kopf des Modells und seine Kalibrierung an die Zeilen aller Krankenhäuser an',
     described:
       'Ein zweiter Kopf geht von den Beschreibungen der Labels aus; eine Kreuzvalidierung wählt zwischen beiden',
-    keywords: 'Er liest auch, welche Ausdrücke der Beschreibungen ein Text enthält, und der Server erfährt, wie viele Texte jedes Labels sie enthalten',
+    keywords:
+      'Er liest auch, welche Ausdrücke der Beschreibungen ein Text enthält, und der Server erfährt, wie viele Texte jedes Labels sie enthalten',
     charBaseline: 'Die Baseline gewichtet neben allen Wörtern des Vokabulars auch alle seine Zeichen-n-Gramme',
     overlap:
       'Ein weiteres Modell vergleicht die beiden Texte eines Paars anhand des Anteils gemeinsamer Wörter und n-Gramme',

@@ -70,7 +70,8 @@ export const trainingFailures = {
   descriptionsMalformed:
     '$t(controls.descriptions) enthält einen Eintrag, der zu keinem Label gehört: „{{part}}“. Die Labels sind {{labels}}. Korrigieren oder entfernen Sie den Eintrag.',
   labelsUnspecified: 'nicht angegeben',
-  descriptionLength: 'Eine Beschreibung braucht mindestens ein Wort und darf höchstens {{limit, number}} Zeichen haben.',
+  descriptionLength:
+    'Eine Beschreibung braucht mindestens ein Wort und darf höchstens {{limit, number}} Zeichen haben.',
   descriptionsUnusable:
     '$t(controls.descriptions) initialisieren einen neuen Klassifikationskopf. Sie brauchen eine Klassifikationsaufgabe, einen Encoder und eine Beschreibung des positiven Labels. Mit Differential Privacy lässt sich nur der Kopf trainieren, ohne sie sind höchstens {{limit}} Labels möglich. Entfernen Sie die Beschreibungen, oder ändern Sie diese Einstellungen.',
   questionLength: '$t(controls.question) muss 1 bis {{limit}} Zeichen haben.',

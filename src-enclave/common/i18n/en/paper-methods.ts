@@ -170,7 +170,8 @@ export const methods = {
     'The baseline was a logistic regression on word counts (TF-IDF). Cross-validation chose between plain TF-IDF and a blend of the linear stage’s word models.',
   textMeasures:
     'Perplexity was computed on all test documents. Any measures of generated text were computed on the number of responses that the tables state.',
-  keywordBaseline: 'The keyword search gave a text each label whose description it mentioned, unless rules in the manner of ConText marked the mention as denied, hypothetical or about a relative.',
+  keywordBaseline:
+    'The keyword search gave a text each label whose description it mentioned, unless rules in the manner of ConText marked the mention as denied, hypothetical or about a relative.',
   baseline: 'The baseline was a logistic regression on word counts (TF-IDF).',
   alone: 'For comparison, local-only models were trained on one hospital’s data each.',
   pooling:

@@ -88,7 +88,8 @@ export const terms = {
       'the linear stage fits the model’s head, word and character n-gram models, their calibration and a TF-IDF baseline on the rows of all hospitals',
     headOnly: 'the linear stage fits the model’s head and its calibration on the rows of all hospitals',
     described: 'A second head starts from the descriptions of the labels, and cross-validation chooses between the two',
-    keywords: 'It also reads which phrases of the descriptions a text has, and the server learns how many texts of each label have them',
+    keywords:
+      'It also reads which phrases of the descriptions a text has, and the server learns how many texts of each label have them',
     charBaseline: 'The baseline weighs all character n-grams of the vocabulary as well as all its words',
     overlap:
       'A further model compares the two texts of a pair by the share of words and n-grams that they have in common',

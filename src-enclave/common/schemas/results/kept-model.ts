@@ -12,7 +12,15 @@ import { z } from 'zod';
  * - `head-only`: the recipe trains only the head, and the model is the linear stage.
  * - `head-steps`: the recipe trains only the head, and the model comes from gradient steps.
  */
-export const fineTuningSchema = z.enum(['kept', 'discarded', 'not-needed', 'few-labels', 'not-reached', 'head-only', 'head-steps']);
+export const fineTuningSchema = z.enum([
+  'kept',
+  'discarded',
+  'not-needed',
+  'few-labels',
+  'not-reached',
+  'head-only',
+  'head-steps',
+]);
 export type FineTuning = z.infer<typeof fineTuningSchema>;
 
 /** The round that a federation without a linear stage kept. It is absent if no validation set made that choice. */

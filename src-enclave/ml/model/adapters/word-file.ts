@@ -72,7 +72,8 @@ function keywordHeadOf(tensors: NamedTensors, classes: number): KeywordHead | nu
 }
 
 export function wordTensors(head: WordHead): NamedTensors {
-  const { bias, chars, counting, isSalted, overlap, keywords, profile, usualAssertions, readsStatements, ...words } = head;
+  const { bias, chars, counting, isSalted, overlap, keywords, profile, usualAssertions, readsStatements, ...words } =
+    head;
   const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],

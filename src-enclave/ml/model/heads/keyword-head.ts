@@ -61,7 +61,11 @@ export function keywordPlaces(descriptions: readonly string[], source: WordSourc
   });
 }
 
-export function addKeywordLogits({ descriptions, weight }: KeywordHead, source: WordSource, logits: Float64Array): void {
+export function addKeywordLogits(
+  { descriptions, weight }: KeywordHead,
+  source: WordSource,
+  logits: Float64Array,
+): void {
   for (const place of keywordPlaces(descriptions, source))
     for (let label = 0; label < logits.length; label++)
       logits[label] = (logits[label] ?? 0) + (weight[place * logits.length + label] ?? 0);

@@ -116,10 +116,14 @@ function thresholdsOf(probabilities: readonly Histogram[], add: Add): readonly n
 }
 
 /** Fits the calibration and the thresholds on a histogram of each label's logits. Returns null if there are too few rows. */
-export function fitHistograms(histograms: readonly Histogram[], _?: number | null, threshold?: number): Decision | null {
+export function fitHistograms(
+  histograms: readonly Histogram[],
+  _?: number | null,
+  fixedThreshold?: number,
+): Decision | null {
   const heldOut = rowsIn(histograms[0] ?? []);
-  if (threshold !== undefined) {
-    const labels = histograms.map(() => ({ scale: 1, shift: 0, threshold }));
+  if (fixedThreshold !== undefined) {
+    const labels = histograms.map(() => ({ scale: 1, shift: 0, threshold: fixedThreshold }));
     return { schema: 1, rows: heldOut, scale: 1, finding: null, labels };
   }
   if (heldOut < minRows) return null;

@@ -76,7 +76,11 @@ export type Evaluator = {
    * @param positive For a binary task, the class that its only histogram scores.
    * @param fixedThreshold If given, the logits are taken as calibrated, and every label gets this threshold.
    */
-  readonly fitHistograms?: (histograms: readonly Histogram[], positive: number | null, fixedThreshold?: number) => Decision | null;
+  readonly fitHistograms?: (
+    histograms: readonly Histogram[],
+    positive: number | null,
+    fixedThreshold?: number,
+  ) => Decision | null;
 };
 
 /** For each score of one label, the number of held-out rows that have it. Positives and negatives are listed separately. */

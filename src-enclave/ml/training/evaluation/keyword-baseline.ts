@@ -32,7 +32,8 @@ export function keywordComparison(
     const own = Float64Array.from(shares);
     const mentions = read(text);
     for (const [at, [label]] of described.entries())
-      own[labels.indexOf(label)] = (own[labels.indexOf(label)] ?? 0) + (mentions[at]?.some(isMatch) ? certain : -certain);
+      own[labels.indexOf(label)] =
+        (own[labels.indexOf(label)] ?? 0) + (mentions[at]?.some(isMatch) ? certain : -certain);
     return own;
   });
   return { keywordSearch: besideWords(tested, evaluator.judge(logits, test, null), rows).baseline };

@@ -73,9 +73,14 @@ async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Ev
   });
   const plan = planTuning(settings, stage.facts);
   const { hasFewLabels } = stage.facts;
-  const isTuned = tune !== null && !hasFewLabels && (!plan.skipsIfSolved || (await site.run(canImprove(task, stage), inputs)));
+  const isTuned =
+    tune !== null && !hasFewLabels && (!plan.skipsIfSolved || (await site.run(canImprove(task, stage), inputs)));
   if (onLinear) yield* onLinear(learnedOf(stage), !isTuned);
-  if (!isTuned) return { ...learnedOf(stage), fineTuning: tune === null ? 'head-only' : hasFewLabels ? 'few-labels' : 'not-needed' };
+  if (!isTuned)
+    return {
+      ...learnedOf(stage),
+      fineTuning: tune === null ? 'head-only' : hasFewLabels ? 'few-labels' : 'not-needed',
+    };
   const tuned = yield* tune({
     plan,
     train,

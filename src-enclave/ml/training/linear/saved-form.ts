@@ -118,7 +118,10 @@ export function outOfFold({ outputs, counts, parts }: FittedParts, task: WithInt
   return {
     heldOut,
     meanOf,
-    priorFor: (names: readonly LinearPart[], share = 1): BlendPrior => ({ centre: meanOf(names, share), precision: 0.2 }),
+    priorFor: (names: readonly LinearPart[], share = 1): BlendPrior => ({
+      centre: meanOf(names, share),
+      precision: 0.2,
+    }),
     placeOf: (name: LinearPart): number => parts.findIndex((part) => part.name === name),
     priorLoss: counts.rows * loss,
   };

@@ -7,7 +7,14 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import { importerOf } from '../../../common/schemas/datasets/dataset.ts';
-import { rankedPageSize, type Highlight, type LabelAnswer, type LabellingProgress, type LabellingView, type RankedRow } from '../../../common/schemas/datasets/labelling.ts';
+import {
+  rankedPageSize,
+  type Highlight,
+  type LabelAnswer,
+  type LabellingProgress,
+  type LabellingView,
+  type RankedRow,
+} from '../../../common/schemas/datasets/labelling.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { GivenLabels, type GivenLabel } from '../../../data/registry/given-labels.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
@@ -131,7 +138,9 @@ export class LabellingSession extends LabelQueue<LabelAnswer, GivenLabel> {
       this.#shown = found && { one: found.next, isProposed: found.isProposed };
     }
     const one = this.#shown?.one ?? null;
-    const matches = this.#listed(ranking.bestMatches().slice(0, maxListedMatches)).filter(({ status }) => status !== null);
+    const matches = this.#listed(ranking.bestMatches().slice(0, maxListedMatches)).filter(
+      ({ status }) => status !== null,
+    );
     if (one) this.#seen.add(one.row);
     return {
       toLabel,

@@ -188,7 +188,10 @@ export function crossValidated(
     return withProbabilities(decided, evaluator.judge(calibrated, test, rule));
   };
   const judgement = judge('model', logits, asPooled);
-  const searched = keywordComparison(judgement, prepared.plan.recipe, descriptionsOf(prepared.plan), { test, evaluator });
+  const searched = keywordComparison(judgement, prepared.plan.recipe, descriptionsOf(prepared.plan), {
+    test,
+    evaluator,
+  });
   const metrics = { ...besideWords(judgement, judge('words'), { test, evaluator }), ...searched };
   // The linear stage is compared only if every fold has its logits.
   const linear = rowsOf('linear');

@@ -83,7 +83,9 @@ export class Description {
     if (this.start === null || vectors === undefined || source.length > 1) return null;
     const classes = findingLabels.length;
     const shape = { width: this.start.head.length / classes - 1, classes };
-    const logits = windowLogits(shape, vectors, Float64Array.from(this.start.head)).filter((_, at) => at % classes === 1);
+    const logits = windowLogits(shape, vectors, Float64Array.from(this.start.head)).filter(
+      (_, at) => at % classes === 1,
+    );
     const [statements, best] = [statementsOf(source[0] ?? ''), predictedClass(logits)];
     // Each window is a statement, unless a statement was too long for one.
     const statement = statements.length === logits.length && (logits[best] ?? 0) > 0 ? statements[best] : undefined;

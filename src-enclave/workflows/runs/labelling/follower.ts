@@ -203,7 +203,8 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
       const fitted = await fitLabelModel(labelled, shape, { signal });
       const { description: { start } = { start: null }, label = null } = search ?? {};
       // If it is unknown which label the description stands for, the labels cannot correct it.
-      const correcting = label === null ? [] : labelled.map((one) => ({ ...one, hasFinding: one.labels.includes(label) }));
+      const correcting =
+        label === null ? [] : labelled.map((one) => ({ ...one, hasFinding: one.labels.includes(label) }));
       const described = start && (await fitDescribedModel(start, correcting, { signal }));
       await ranking.rescore({ fitted, described }, signal);
     }

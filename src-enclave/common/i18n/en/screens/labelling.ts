@@ -35,11 +35,18 @@ export const labelling = {
     example: 'Type the finding and other words for it, with commas, such as “pleural effusion, hydrothorax”.',
     found: 'The description finds {{found}} of {{searched}} texts, and {{denied}} more only deny it.',
     unmeasured: 'Not measured',
-    unmeasuredHelp: 'Nobody has checked this result. Label ten texts to correct it, and start a test run to measure it.',
+    unmeasuredHelp:
+      'Nobody has checked this result. Label ten texts to correct it, and start a test run to measure it.',
     tooLittle:
       'The description finds too few texts to start a model. Add other words for the finding, or go on labelling, so that Cloister learns from your labels alone.',
     phrases: { title: 'Texts with each phrase', phrase: 'Phrase', found: 'Found', denied: 'Only denied' },
-    statuses: { affirmed: 'Affirmed', past: 'In the past', uncertain: 'Uncertain', denied: 'Denied', similar: 'Similar' },
+    statuses: {
+      affirmed: 'Affirmed',
+      past: 'In the past',
+      uncertain: 'Uncertain',
+      denied: 'Denied',
+      similar: 'Similar',
+    },
     all: 'Ranked list…',
     allTitle: 'Ranked list',
     allHelp:
