@@ -30,8 +30,8 @@ const service = createDataService({
   keystore: noKeystore,
   nowMs: () => Date.now(),
   paths: [],
-  openReader: async () =>
-    await openTextReader({ cores: availableParallelism(), storeRoot: join(tmpdir(), 'no-models') }),
+  openReader: async (model) =>
+    await openTextReader({ cores: availableParallelism(), storeRoot: join(tmpdir(), 'no-models') }, model),
   emit: (_name, payload) => {
     const { ranking, hasModelFailed } = labellingProgressSchema.partial().parse(payload);
     if (hasModelFailed === true) throw new Error('The model failed.');
@@ -48,8 +48,9 @@ try {
 
   const { labelling } = service.handlers;
   const begun = performance.now();
-  let { shown } = await labelling.show({ dataset });
-  say(`First letter: ${Math.round(performance.now() - begun)} ms, positive: ${hasDelirium(shown?.first ?? '')}`);
+  const first = await labelling.show({ dataset });
+  let { shown } = first;
+  say(`First letter: ${Math.round(performance.now() - begun)} ms, with ${first.matches.length} matches`);
   const latencies = [];
   while (shown !== null && latencies.length < Number(values.answers)) {
     const due = performance.now() + pauseMs;

@@ -108,7 +108,7 @@ function afterDeparture(): AppState {
 
 /** The office has drafted a further study that lacks a hospital of the earlier one. */
 function drafted(): AppState {
-  const terms = { ...inConsortium(studyView(), true).terms, hospitals: ['ash', 'birch'], minimumHospitals: 2 };
+  const { terms } = inConsortium(studyView(), true);
   const parts = [sentence('continuation.linearStage'), sentence('continuation.results')];
   return { ...asOffice(), studyDraft: { terms, notes: [sentence('continuation.omitted', { parts })] } };
 }

@@ -20,7 +20,8 @@ import { baselinePriors, chooseBaseline, plainPartsOf, wordPartsOf, type Baselin
 import { asWordHead, headOf, outOfFold, plus, unblend, withHead, withScales } from './saved-form.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
 import { onlyKeywords, startThreshold, type DescriptionStart } from '../head-first/description-start.ts';
-import { isBlendBetter, keywordStartOf, splitKeywordPart, trustsDescriptions } from './keyword-part.ts';
+import { keywordStartOf, splitKeywordPart } from './keyword-part.ts';
+import { isBlendBetter, trustsDescriptions } from './keyword-trust.ts';
 
 /** Everything that `predict` needs. The logits of `words` are added to the adapter's, and `decision` is fitted to that sum. */
 export type CompleteModel = {

@@ -3,17 +3,16 @@
 // change little, and many labels decide for themselves.
 
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
-import { meanOf, sumBy, sumOf } from '../../../common/base/sums.ts';
 import { keywordFeatures, type KeywordHead } from '../../model/heads/keyword-head.ts';
 import type { SparseRow } from '../../model/heads/word-head.ts';
-import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { DescriptionStart } from '../head-first/description-start.ts';
 import { outputCount, toClasses, toOutputs, type Outputs } from './outputs.ts';
-import type { FittedPart, FittedParts, RowCounts } from './parts.ts';
 import type { Rescaling } from './rescaling.ts';
 
 /** How far the penalty lets each kind of weight move, relative to those of the standardised vectors. */
 const freedom = { status: 2, phrase: 1.4, bias: 0.55, undescribedBias: 6 };
+
+type Weights = { readonly weights: Float32Array };
 
 /** `head` is the initial head, with the weights [classes, width] and then the biases. */
 export type KeywordStart = DescriptionStart & { readonly head: Float32Array };
@@ -76,31 +75,12 @@ export function withKeywords(windows: readonly SparseRow[], keywords: readonly n
   });
 }
 
-/**
- * Counts the rows that the keywords of each described label find: those with the label, and then those without it.
- * @param keywords The features of each row.
- */
-export function matchCounts(
-  { labels, keywords: { descriptions } }: Pick<DescriptionStart, 'labels' | 'keywords'>,
-  rows: readonly Targeted[],
-  keywords: readonly (readonly number[])[],
-): readonly number[] {
-  const features = keywordFeatures(descriptions);
-  const isFound = (row: number, description: number): boolean =>
-    (keywords[row] ?? []).some((place) => features[place]?.description === description && !features[place].status);
-  return [true, false].flatMap((hasLabel) =>
-    labels.map(
-      (label, at) => rows.filter((text, row) => labelsOf(text).includes(label) === hasLabel && isFound(row, at)).length,
-    ),
-  );
-}
-
 /** Separates the model's weights, with the shape [width + keyword features + 1, outputs], into those of a head and of its keywords. */
 export function splitKeywordPart(
   outputs: Outputs,
-  { weights }: Pick<FittedPart, 'weights'>,
+  { weights }: Weights,
   { descriptions, weight }: KeywordHead,
-): { readonly head: Pick<FittedPart, 'weights'>; readonly keywords: KeywordHead } {
+): { readonly head: Weights; readonly keywords: KeywordHead } {
   const count = outputCount(outputs);
   const first = weights.length - count - (weight.length / outputs.classes) * count;
   return {
@@ -108,43 +88,6 @@ export function splitKeywordPart(
     keywords: { descriptions, weight: toClasses(outputs, weights.subarray(first, -count)) },
   };
 }
-
-/** The first rows are often proposed because the description is unsure of them, so they say little about the other texts. */
-const minRowsToJudge = 20;
-/** The keywords must find this share of the positives. Otherwise the description does not say what the labels mean. */
-const minRecall = 1 / 4;
-/** If most of their matches are wrong, they must at least match a positive this many times as often as a negative. */
-const minLikelihoodRatio = 5;
-
-/** @param matches The totals of `matchCounts`. */
-export function areKeywordsUseful(labels: readonly number[], counts: RowCounts, matches: Float64Array): boolean {
-  const [right, wrong] = [sumOf([...matches.subarray(0, labels.length)]), sumOf([...matches.subarray(labels.length)])];
-  const positives = sumBy(labels, (label) => counts.labels[label] ?? 0);
-  const negatives = labels.length * counts.rows - positives;
-  const isSpecific = right >= wrong || right * negatives >= minLikelihoodRatio * wrong * positives;
-  return right >= minRecall * positives && (isSpecific || counts.rows < minRowsToJudge);
-}
-
-/** With fewer positives than this for each label, calibrating and choosing a threshold lose more than they gain. */
-const minCasesToBlend = 20;
-/** With few positives, the best of several blends wins by chance, so its held-out loss must be lower by this many nats. */
-const costOfBlending = 4;
-
-/** Returns true if the model may be used as it is fitted, without a blend or a threshold of its own. */
-export function trustsDescriptions(
-  { labels }: DescriptionStart,
-  { outputs, counts, hasUsefulKeywords }: FittedParts,
-): boolean {
-  const cases = meanOf(
-    labels.map((label) => Math.min(counts.labels[label] ?? 0, counts.rows - (counts.labels[label] ?? 0))),
-  );
-  const coversLabels = !outputs.isMultiLabel || labels.length === outputs.classes;
-  return hasUsefulKeywords && coversLabels && cases < minCasesToBlend;
-}
-
-/** Returns true if a blend is clearly better than a model that `trustsDescriptions` allows. */
-export const isBlendBetter = ({ rows }: RowCounts, blendLoss: number, ownLoss: number): boolean =>
-  rows >= minRowsToJudge && blendLoss + costOfBlending <= ownLoss;
 
 /** Returns the start of a linear stage whose adapter has these initial tensors, or undefined if it reads no keywords. */
 export function keywordStartOf(

@@ -18,7 +18,8 @@ import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs
 import { standardised, withoutBias, type Rescaling } from './rescaling.ts';
 import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
-import { areKeywordsUseful, type KeywordStart } from './keyword-part.ts';
+import type { KeywordStart } from './keyword-part.ts';
+import { areKeywordsUseful } from './keyword-trust.ts';
 
 /**
  * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. `maxEvaluations` limits the

@@ -9,8 +9,15 @@ import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { listInParallel, mapInParallel, sumInParallel } from '../../../common/base/parallel/in-parallel.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
 import { overlapWidth, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import { hasOptionalParts, isForManyLabels, isOfExtractor, saltsTerms } from '../../../common/wire/linear-sums.ts';
-import type { LinearPart, LinearQuery, Revised } from '../../../common/wire/linear-sums.ts';
+import {
+  hasOptionalParts,
+  isForManyLabels,
+  isOfExtractor,
+  saltsTerms,
+  type LinearPart,
+  type LinearQuery,
+  type Revised,
+} from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
@@ -20,8 +27,7 @@ import { lazyMap, type LazyList } from '../../../common/base/lazy-list.ts';
 import { RowStore } from '../../../security/storage/row-store.ts';
 import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
 import { kindOf } from './parts.ts';
-import { blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
-import type { PartWeights, ScoredRow } from './site-gradients.ts';
+import { blendSums, histogramSums, pooledLogits, type PartWeights, type ScoredRow } from './site-gradients.ts';
 import { roundingOf } from './finer-rounding.ts';
 import * as jobs from './site-jobs.ts';
 import { SiteTerms } from './site-terms.ts';
@@ -39,7 +45,8 @@ import {
 import { gatherCells, scatterCells } from './selected-cells.ts';
 import { keywordPlaces, keywordWidth } from '../../model/heads/keyword-head.ts';
 import type { DescriptionStart } from '../head-first/description-start.ts';
-import { matchCounts, withKeywords } from './keyword-part.ts';
+import { withKeywords } from './keyword-part.ts';
+import { matchCounts } from './keyword-trust.ts';
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;

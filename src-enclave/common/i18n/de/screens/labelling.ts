@@ -39,7 +39,7 @@ export const labelling: Translation<typeof english> = {
     found: 'Die Beschreibung findet {{found}} von {{searched}} Texten. {{denied}} weitere verneinen den Befund nur.',
     unmeasured: 'Nicht gemessen',
     unmeasuredHelp:
-      'Niemand hat dieses Ergebnis geprüft. Labeln Sie zehn Texte, um es zu korrigieren, und starten Sie einen Testlauf, um es zu messen.',
+      'Diese Zahlen beruhen allein auf der Beschreibung. Ihre Labels korrigieren sie, und ein Testlauf misst das Ergebnis.',
     tooLittle:
       'Die Beschreibung findet zu wenige Texte, um ein Modell zu beginnen. Ergänzen Sie andere Wörter für den Befund, oder labeln Sie weiter, damit Cloister allein aus Ihren Labels lernt.',
     phrases: { title: 'Texte je Ausdruck', phrase: 'Ausdruck', found: 'Gefunden', denied: 'Nur verneint' },

@@ -36,7 +36,7 @@ export const labelling = {
     found: 'The description finds {{found}} of {{searched}} texts, and {{denied}} more only deny it.',
     unmeasured: 'Not measured',
     unmeasuredHelp:
-      'Nobody has checked this result. Label ten texts to correct it, and start a test run to measure it.',
+      'These counts come from the description alone. Your labels correct it, and a test run measures the result.',
     tooLittle:
       'The description finds too few texts to start a model. Add other words for the finding, or go on labelling, so that Cloister learns from your labels alone.',
     phrases: { title: 'Texts with each phrase', phrase: 'Phrase', found: 'Found', denied: 'Only denied' },
