@@ -53,13 +53,14 @@ export function RunStatusLine({ record, hidesAction = false }: RunStatusLineProp
   const metrics = mainMetrics(summary);
   const kept = summary.state === 'finished' ? sayKept(metrics?.fineTuning, language, metrics?.keptRound) : [];
   useRoundAnnouncement(record);
+  // The status may already say which model was kept.
   return (
     <StatusLine
       tone={tones[status.verdict]}
       firstLine={[status.lead, status.first]
         .flatMap((sentence) => (sentence === null ? [] : words(sentence)))
         .join(' ')}
-      secondLine={[...kept, ...status.second.map((sentence) => words(sentence))].join(' ')}
+      secondLine={[...new Set([...kept, ...status.second.map((sentence) => words(sentence))])].join(' ')}
       action={hidesAction ? undefined : <StatusAction verdict={status.verdict} record={record} />}
     />
   );

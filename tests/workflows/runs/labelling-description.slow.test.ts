@@ -49,14 +49,14 @@ it('finds and highlights a passage in other words with the built-in model', asyn
 });
 
 it('searches the rows outside the pool, holds a bounded number of them, and takes none from the test set', async () => {
-  const all = Array.from({ length: 6000 }, (_, row) => {
-    const text = row === 5000 || row === 5001 ? 'pleural effusion' : row >= 1500 ? 'no pleural effusion' : 'well';
+  const all = Array.from({ length: 7000 }, (_, row) => {
+    const text = row === 5000 || row === 5001 ? 'pleural effusion' : row >= 2500 ? 'no pleural effusion' : 'well';
     return { ...rowOf(text, row), part: row === 5000 ? ('test' as const) : ('train' as const) };
   });
   const allRows = async function* () {
     yield* await Promise.resolve(all);
   };
-  const pool = all.slice(0, 1500);
+  const pool = all.slice(0, 2500);
   const learner = new ActiveLearner({ ...options, ...modelsInTest, pool, allRows, answered: new Set() });
   learner.describe('pleural effusion');
   await learner.settled();
@@ -64,7 +64,7 @@ it('searches the rows outside the pool, holds a bounded number of them, and take
   expect(learner.next()).toMatchObject({ next: { row: 5001 }, isProposed: true });
   expect(learner.progress()).toEqual({ read: bound, candidates: bound, isDone: true });
   expect(learner.ranking.rows.has(5000)).toBe(false);
-  expect(learner.ranking.search?.description.summary).toMatchObject({ searched: 5999, found: 1, denied: 4498 });
+  expect(learner.ranking.search?.description.summary).toMatchObject({ searched: 6999, found: 1, denied: 4498 });
   learner.describe(null);
   await learner.settled();
   expect([learner.ranking.rows.size, learner.ranking.texts.size]).toEqual([pool.length, maxRandomCandidates]);

@@ -267,6 +267,12 @@ function baselineDetail(metrics: Metrics): Pick<FindingDetails, 'baseline'> {
   return { baseline: { paired: byAuroc ?? paired, examples, isTrivial: true } };
 }
 
+function keywordDetail({ keywordSearch, examples }: Metrics): Pick<FindingDetails, 'keywordSearch'> {
+  if (keywordSearch === undefined) return {};
+  const { paired } = keywordSearch;
+  return isSignificant(paired) || !areTooFewForVerdict(examples) ? { keywordSearch: paired } : {};
+}
+
 function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): FindingDetails {
   if (metrics === null) return {};
   const { folds, unread, finding, examples, fineTuning, linearStage, leakage, patients = examples } = metrics;
@@ -277,7 +283,7 @@ function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly'
     ...(cases === null ? {} : { cases }),
     ...(metrics.microF1 === undefined ? {} : { labelled: metrics }),
     ...baselineDetail(metrics),
-    ...(metrics.keywordSearch && { keywordSearch: metrics.keywordSearch.paired }),
+    ...keywordDetail(metrics),
     ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
     ...(finding?.movedTo === undefined ? {} : { movedTo: finding.movedTo }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),

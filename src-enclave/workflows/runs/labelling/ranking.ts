@@ -45,7 +45,7 @@ export const sourceOf = ({ first, second }: PoolRow): readonly string[] =>
   second === null ? [first] : [first, second];
 
 /** How many unlabelled training rows are encoded: the best keyword matches, and a random sample. This bounds the time and the memory. */
-export const [maxKeywordMatches, maxRandomCandidates] = [1000, 1000];
+export const [maxKeywordMatches, maxRandomCandidates] = [1000, 2000];
 const rowsBetweenPauses = 16;
 const cut = Math.log(startThreshold / (1 - startThreshold));
 /** The log-odds of a row with a keyword until it is encoded. */
