@@ -187,12 +187,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   );
   const factors = ofWords.map((name) => together.factorsOf(parts.indexOf(name)));
   const terms = hasWords ? asWordHead(outputs, ofWords.map(partOf), factors) : null;
-  const words =
-    both === null
-      ? terms
-      : terms
-        ? { ...terms, keywords: both.keywords }
-        : onlyKeywords(both.keywords, outputs.classes);
+  const words = both ? { ...(terms ?? onlyKeywords(both.keywords, outputs.classes)), keywords: both.keywords } : terms;
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
   const isUnsolved = best.loss > unsolvedLossShare * priorLoss && counts.rows >= minUnsolvedRows;

@@ -53,6 +53,7 @@ function closing(result: RunResult, program: string): string {
     Together: federated,
     'Each alone (mean)': localOnly,
     'Word counts (TF-IDF)': federated.baseline,
+    'Keyword search': federated.keywordSearch,
   });
   const table = alignColumns([
     [`${formatCount(federated.examples)} test letters`, ...caseColumns.map(({ title }) => title)],

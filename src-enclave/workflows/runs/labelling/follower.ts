@@ -201,7 +201,7 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
     if (proposes) {
       const [labelled, { search }] = [all.filter(({ isTrain }) => isTrain), ranking];
       const fitted = await fitLabelModel(labelled, shape, { signal });
-      const { description: { start } = { start: null }, label = null } = search ?? {};
+      const [start, label] = [search?.description.start ?? null, search?.label ?? null];
       // If it is unknown which label the description stands for, the labels cannot correct it.
       const correcting =
         label === null ? [] : labelled.map((one) => ({ ...one, hasFinding: one.labels.includes(label) }));
