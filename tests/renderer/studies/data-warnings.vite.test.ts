@@ -2,11 +2,14 @@
 
 import { createElement } from 'react';
 import { renderToString } from 'react-dom/server';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import { DataWarnings } from '../../../src-renderer/features/studies/data-warnings.tsx';
 import { studyView } from '../../support/screens/study-views.ts';
 import { changeLocale } from '../../../src-renderer/i18n/use-texts.ts';
+
+// This button connects to the app when it is loaded.
+vi.mock('../../../src-renderer/features/models/offer-model-button.tsx', () => ({ OfferModelButton: () => null }));
 
 const warnings = [
   { code: 'linear-stage-abandoned', atMs: 0 },
