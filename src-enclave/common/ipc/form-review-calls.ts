@@ -82,6 +82,8 @@ export const formReviewCalls = {
   /** Measures the model, and returns the next rows that nobody has reviewed, from the row `start` on. */
   formQueue: invoke(z.object({ filler: fillerSchema, dataset: datasetIdSchema, start: count }), formQueueSchema),
   showForm: invoke(z.object({ filler: fillerSchema, ...place }), formToReviewSchema),
+  /** Returns when the linear extractor has learned from the latest forms. `formQueue` does not wait for that after its first batch. */
+  formsLearned: invoke(z.void(), z.void()),
   /** Stores a half-filled form, which is not a label. Its entries need not be valid. */
   draftForm: invoke(reviewedFormSchema.omit({ by: true }), z.void()),
   /** Returns the least number of forms that must still be filled before a model can be trained and tested. */

@@ -3,6 +3,8 @@
 import { useEffect, useState, type ReactElement } from 'react';
 import type { DatasetCard, FormFiller, FormToReview } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { Delayed } from '../../components/delayed.tsx';
+import { ProgressLine } from '../../components/progress-line.tsx';
 import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
@@ -47,6 +49,7 @@ function Forms({ card, filler, children }: FormsProps): ReactElement {
   const { t, format } = useTexts();
   const { dataset } = card;
   const [isKeeping, setKeeping] = useState(false);
+  const [isLearning, setLearning] = useState(false);
   const letterOf = ({ text, isTestRow, values }: FormToReview, row: number): Letter => {
     const hasSuggestions = values.some(({ score }) => score);
     return {
@@ -66,7 +69,12 @@ function Forms({ card, filler, children }: FormsProps): ReactElement {
   };
   const { queue, position, usualReviewer, settled } = useRowQueue({
     dataset,
-    batchFrom: async (start) => await api.models.formQueue({ filler, dataset, start }),
+    batchFrom: async (start) => {
+      const batch = await api.models.formQueue({ filler, dataset, start });
+      setLearning(true);
+      void succeeds(api.models.formsLearned()).then(() => setLearning(false));
+      return batch;
+    },
     read: async (row, version) => await api.models.showForm({ filler, dataset, version, row }),
     letterOf,
   });
@@ -109,6 +117,11 @@ function Forms({ card, filler, children }: FormsProps): ReactElement {
       end={t('forms.review.end')}
     >
       {children}
+      {isLearning && (
+        <Delayed>
+          <ProgressLine label={t('forms.review.learning')} />
+        </Delayed>
+      )}
     </ReviewView>
   );
 }

@@ -54,8 +54,8 @@ async function imported() {
   const draft = async (row: number, entry: string) =>
     await draftForm(data, { ...at(row), entries: [{ name: 'place', entry }] }, Date.now());
   const show = async (row: number) => (await review.show(null, at(row), Date.now())).values;
-  const queue = async () => await review.queue(null, { dataset, start: 0 }, Date.now());
-  return { ...opened, save, draft, show, queue };
+  const queue = async (start = 0) => await review.queue(null, { dataset, start }, Date.now());
+  return { ...opened, save, draft, show, queue, review };
 }
 
 it('starts blank, and then suggests only the field that it has learned', async () => {
@@ -73,6 +73,22 @@ it('starts blank, and then suggests only the field that it has learned', async (
   const keys = letters.slice(0, 20).map(({ patient }) => patient);
   await service.handlers.withdrawals.withdraw({ request: { scope: 'list', keys, dataset: null }, hospital: 'North' });
   expect(await show(32)).toMatchObject(blank);
+});
+
+it('gives later batches at once, and learns from the new forms in the background', async () => {
+  const { service, review, save, show, queue } = await imported();
+  await queue();
+  for (let row = 0; row < 24; row++) await save(row);
+  // Without suggestions, the rows keep their order and the batch its smallest size.
+  expect((await queue(24)).rows).toEqual([24, 25, 26, 27, 28]);
+  await review.learned();
+  expect((await show(32))[0]).toMatchObject({ value: letters[32]?.weight_kg, score: { given: 18 } });
+
+  await queue(29);
+  const keys = letters.slice(0, 20).map(({ patient }) => patient);
+  await service.handlers.withdrawals.withdraw({ request: { scope: 'list', keys, dataset: null }, hospital: 'North' });
+  await review.learned();
+  expect((await show(32))[0]).toMatchObject({ value: null, score: null });
 });
 
 it('does not count always saying "no" to a rare finding as useful', () => {

@@ -30,6 +30,7 @@ export const formReviewDouble: Pick<Handlers<AppContract>['models'], keyof typeo
     values: values.map((one) => ({ ...one, score: { right: 22, given: 24 }, isHidden: false })),
   }),
   readForm: () => ({ form: surgeryForm, notes: [], columns: [] }),
+  formsLearned: () => undefined,
   missingForms: () => 0,
   draftForm: () => undefined,
 };

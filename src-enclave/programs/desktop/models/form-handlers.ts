@@ -45,6 +45,7 @@ export function formHandlers({ use, storedData, nowMs }: FormHandlerOptions): Fo
       await reviewing(asked, async (review, model) => await review.queue(model, asked, nowMs())),
     showForm: async (asked) =>
       await reviewing(asked, async (review, model) => await review.show(model, asked, nowMs())),
+    formsLearned: async () => await reviews.get(await storedData())?.learned(),
     draftForm: async (draft) => await inTurn(async () => await draftForm(await storedData(), draft, nowMs())),
     missingForms: async ({ dataset }) => await missingForms(await storedData(), dataset, nowMs()),
   };

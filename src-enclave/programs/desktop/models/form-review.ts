@@ -1,5 +1,5 @@
 // Leads a person through the forms of a dataset's letters. A form is blank except for the fields in which a model has been measured to be
-// useful (./form-suggestions.ts). No text stays in memory between calls.
+// useful (./form-suggestions.ts). Between calls, texts stay in memory only while the linear extractor is fitted to them.
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { cellOf } from '../../../data/forms/in-form.ts';
@@ -132,21 +132,41 @@ function certaintyOf({ field, value, review, confidence }: FilledValue, outcome:
 export class FormReview {
   readonly #data: HospitalData;
   #measured: Measured | null = null;
+  #learning: Promise<void> | null = null;
 
   constructor(data: HospitalData) {
     this.#data = data;
   }
 
-  async #suggestions(card: FormCard, extractor: Extractor | null, isStale: (last: Measured) => boolean) {
+  /** Resolves when no extractor is being fitted in the background. @throws The failure of that fit. */
+  async learned(): Promise<void> {
+    await this.#learning;
+  }
+
+  /** Fits the linear extractor again while the reviewer goes on with `last`. The result is dropped if `last` has been replaced meanwhile. */
+  #learnInBackground(card: FormCard, last: Measured): void {
+    const relearn = async (): Promise<void> => {
+      const { known, isFull } = await knownForms(this.#data, card, null);
+      const found = await learn(card.form, known);
+      if (this.#measured === last) this.#measured = { ...found, key: last.key, forms: known.length, isFull };
+    };
+    this.#learning ??= relearn().finally(() => (this.#learning = null));
+    // Callers of `learned` get the failure, and the next batch tries again.
+    this.#learning.catch(() => undefined);
+  }
+
+  /** @param start The first row of a new batch, or null to show a row of the current one. */
+  async #suggestions(card: FormCard, extractor: Extractor | null, start: number | null) {
     // A withdrawal changes the key, so nothing that was learned from that patient is used again.
     const revision = this.#data.datasets.revision(card.dataset);
     const key = JSON.stringify([card.dataset, card.version, revision, extractor?.filler]);
     const chosen = extractor && fillOf(extractor, card);
-    if (this.#measured?.key !== key || isStale(this.#measured)) {
+    const isStale = start === 0 || (start !== null && this.#measured?.isFull === false);
+    if (this.#measured?.key !== key || (isStale && (start === 0 || chosen !== null))) {
       const { known, isFull } = await knownForms(this.#data, card, extractor);
       const found = chosen ? { scores: await measure(card.form, known, chosen) } : await learn(card.form, known);
       this.#measured = { ...found, key, forms: known.length, isFull };
-    }
+    } else if (isStale) this.#learnInBackground(card, this.#measured);
     const { scores, fill = chosen, forms, isFull } = this.#measured;
     const suggest = async (rows: readonly PooledRow[]) => {
       const filled = fill && scores.some(Boolean) ? await fill(rows.map(({ first }) => first)) : [];
@@ -170,7 +190,7 @@ export class FormReview {
   ): Promise<FormQueue> {
     const data = this.#data;
     const card = formCard(data, dataset, atMs);
-    const { suggest, batchSize } = await this.#suggestions(card, extractor, ({ isFull }) => start === 0 || !isFull);
+    const { suggest, batchSize } = await this.#suggestions(card, extractor, start);
     const store = new GivenLabels(data.vault, card);
     const [given, earlier, drafts] = [store.all(), store.reviewers(), new FormDrafts(data.vault, card).all()];
     const [batch, drafted] = [new Array<PooledRow>(), new Array<number>()];
@@ -203,7 +223,7 @@ export class FormReview {
   async show(extractor: Extractor | null, place: Parameters<typeof formRow>[1], atMs: number): Promise<FormToReview> {
     const data = this.#data;
     const { card, stored, expectCurrent } = await formRow(data, place, atMs);
-    const { suggest } = await this.#suggestions(card, extractor, () => false);
+    const { suggest } = await this.#suggestions(card, extractor, null);
     const isTestRow = stored.part === 'test';
     const [values = []] = isTestRow
       ? [card.form.fields.map((field) => ({ ...blank(field), score: null }))]

@@ -69,6 +69,7 @@ export const forms: Translation<typeof english> = {
     model: 'Vorschläge von',
     trained: 'Das gewählte Modell',
     filling: 'Die nächsten Briefe werden vorbereitet',
+    learning: 'Das Modell lernt aus Ihren letzten Formularen',
     unanswered: 'Sie haben {{fields}} nicht ausgefüllt.',
     saveUnanswered: 'Als „nicht angegeben“ speichern',
     blank: 'Vorschläge erscheinen, sobald sie sich an Ihren gespeicherten Formularen bewährt haben.',

@@ -63,6 +63,7 @@ export const forms = {
     model: 'Suggestions from',
     trained: 'The chosen model',
     filling: 'Preparing the next letters',
+    learning: 'Learning from your latest forms',
     unanswered: 'You have not filled in {{fields}}.',
     saveUnanswered: 'Save as “not stated”',
     blank: 'Suggestions begin once they prove right on the forms that you have saved.',
