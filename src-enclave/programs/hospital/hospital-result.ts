@@ -83,7 +83,15 @@ export class HospitalResult {
     this.#surroundings.emit({ kind: 'working', activity }, Date.now());
   }
 
-  #judgeOf({ words, isComplete }: PublishedModel): Judge {
+  /** Reports which text or response of one pass of the final test is being computed. */
+  #reporter(activity: 'testing' | 'writingResponses'): (done: number, total: number) => void {
+    return (done, total) => {
+      if (done < total) this.#surroundings.emit({ kind: 'working', activity, done: done + 1, total }, Date.now());
+      else this.#begin('testing');
+    };
+  }
+
+  #judgeOf({ words, isComplete }: PublishedModel, onRead?: (done: number, total: number) => void): Judge {
     return async (parameters, texts, decision) => {
       const { takeTurn, signal } = this.#surroundings;
       const endTurn = await takeTurn();
@@ -99,11 +107,11 @@ export class HospitalResult {
             parameters,
             evaluationBatch,
             signal,
-            undefined,
+            (done) => (done === undefined ? undefined : onRead?.(done, texts.length)),
             decision,
           );
         // The vectors of the validation rows are cached from the sums that selected this model.
-        const ofAdapter = await (await frozen()).logitsAt(parameters, texts, { signal });
+        const ofAdapter = await (await frozen()).logitsAt(parameters, texts, { signal, onRead });
         const logits = ofAdapter.map((row, at) => plusWords(row, words, wordSourcesOf(texts[at] ?? {})));
         return evaluator.judge(logits, texts, decision);
       } finally {
@@ -188,7 +196,7 @@ export class HospitalResult {
     // A simulation saves the model itself. Its hospitals' copies of the deltas would all be in memory at once.
     if (!job.evaluatesShared && job.keepsRounds && invitation.terms.deltaBytes !== undefined) return null;
     const published = this.#unpack(adapter);
-    const [{ parameters, decision: shared }, judge] = [published, this.#judgeOf(published)];
+    const [{ parameters, decision: shared }, judge] = [published, this.#judgeOf(published, this.#reporter('testing'))];
     const isFitted = shared === null && job.evaluatesShared && !this.#isPrivate;
     const saved = readDecision(this.folder);
     const decision = isFitted ? await ownDecision(model, judge, parameters, saved) : withMovedThreshold(shared, saved);
@@ -231,10 +239,10 @@ export class HospitalResult {
     const [{ invitation }, { signal }, shared] = [this.#opened, this.#surroundings, published.decision];
     const { evaluation, judgement, baseline } = await testShared(
       model,
-      this.#judgeOf(published),
+      this.#judgeOf(published, this.#reporter('testing')),
       { ...published, decision },
       this.#isPrivate,
-      signal,
+      { signal, onWritten: this.#reporter('writingResponses') },
       known,
     );
     const linear = published.linear && (await this.#testLinearStage(published.linear, model));
@@ -277,7 +285,7 @@ export class HospitalResult {
     const endTurn = await takeTurn();
     try {
       return evaluator.judge(
-        await onFrozenModel(await frozen(), linear, { signal }).logits(test),
+        await onFrozenModel(await frozen(), linear, { signal, onRead: this.#reporter('testing') }).logits(test),
         test,
         linear.decision,
       );

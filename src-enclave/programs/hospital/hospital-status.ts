@@ -23,6 +23,7 @@ const activities = {
   choosingModel: 'comparing models on the validation sets with the other hospitals',
   validating: 'evaluating the model on its validation set',
   testing: 'evaluating the final model',
+  writingResponses: 'generating responses to test the final model',
   trainingLocalOnly: 'training and testing a local-only model for comparison',
 };
 

@@ -73,7 +73,7 @@ async function* trainAndEvaluateLocalOnly(
     const judge: Judge = (parameters, texts, decision) =>
       judgeModel(model.session(), texts, model.evaluator, parameters, evaluationBatch, signal, undefined, decision);
     const judged = await judge(values, test, await ownDecision(model, judge, values));
-    return { ...judged, metrics: { ...judged.metrics, ...(await answersOf(model, values, null, signal)) } };
+    return { ...judged, metrics: { ...judged.metrics, ...(await answersOf(model, values, null, { signal })) } };
   }
   const frozen = new FrozenModel(model.session(), initial);
   await frozen.read([...train, ...validation, ...test], { signal });
@@ -132,7 +132,7 @@ export async function evaluateSavedAdapter(
       const session = new ModelSession(definition, executor);
       const values = flatParameters(definition.layout, parameters);
       const decoding = sidecar?.decoding ?? 'plain';
-      const written = await answersOf({ ...test, decoding, session: () => session }, values, null, signal);
+      const written = await answersOf({ ...test, decoding, session: () => session }, values, null, { signal });
       const judged = await judgeModel(
         session,
         test.test,

@@ -13,6 +13,7 @@ import type { Learned } from '../../ml/training/head-first/learned.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { leakageMetrics } from '../../workflows/runs/evaluation/leakage-result.ts';
+import type { ProgressOptions } from '../../ml/training/generation/answers.ts';
 
 export type Judge = (
   parameters: Float32Array,
@@ -55,11 +56,11 @@ export async function answersOf(
   }: Pick<HospitalModel, 'session' | 'checkpoint' | 'toAnswer' | 'decoding' | 'jsonFields'>,
   parameters: Float32Array,
   initial: Float32Array | null,
-  signal: AbortSignal,
+  progress: ProgressOptions,
   known?: KnownResponses,
 ): Promise<Partial<Metrics>> {
   const writer = { session: session(), tokenizer: checkpoint.tokenizer(), parameters, decoding };
-  return await scoreGeneration(writer, toAnswer, initial, { signal }, jsonFields, known);
+  return await scoreGeneration(writer, toAnswer, initial, progress, jsonFields, known);
 }
 
 /** @param isPrivate With differential privacy there is no baseline, because it would be fitted on the training rows without noise. */
@@ -68,12 +69,12 @@ export async function testShared(
   judge: Judge,
   { parameters, decision, baseline: shared }: Pick<Learned, 'parameters' | 'decision' | 'baseline'>,
   isPrivate: boolean,
-  signal: AbortSignal,
+  progress: ProgressOptions,
   known: KnownResponses,
 ): Promise<{ readonly evaluation: Evaluation; readonly judgement: Judgement; readonly baseline: Judgement | null }> {
   const { test, initial } = model;
   const judgement = await judge(parameters, test, decision);
-  const baseline = isPrivate ? null : await judgeWords({ ...model, baseline: shared }, { signal });
+  const baseline = isPrivate ? null : await judgeWords({ ...model, baseline: shared }, progress);
   const own = isPrivate ? withholdBaseline(judgement.metrics) : judgement.metrics;
   const metrics = baseline === null ? own : besideWords(judgement, baseline, model);
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
@@ -81,7 +82,7 @@ export async function testShared(
     model,
     parameters,
     model.toAnswer.length === 0 ? null : await initial(),
-    signal,
+    progress,
     known,
   );
   const beside = await withUntrainedPerplexity(metrics, { parameters, initial, evaluate });

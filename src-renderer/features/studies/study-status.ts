@@ -83,7 +83,10 @@ export function studyStatus(study: StudyView, account: HospitalAccount, nowMs: n
       };
     case 'work': {
       const { activity, done = 0, total = 0, sinceMs } = cause.work;
-      const first = say(activity, { done: count(done), total: count(total) });
+      const first = say(activity === 'testing' && total > 0 ? 'testingTexts' : activity, {
+        done: count(done),
+        total: count(total),
+      });
       return { tone: 'onTime', first, second: [preparedSince(sinceMs, nowMs)] };
     }
     case 'waits':

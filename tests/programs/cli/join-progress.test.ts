@@ -33,15 +33,23 @@ describe('the progress lines of join', () => {
   });
 
   it('announce the computations after the last round at once', () => {
-    const activities = ['validating', 'testing', 'trainingLocalOnly'] as const;
+    const activities = ['validating', 'testing', 'testing', 'trainingLocalOnly'] as const;
     expect(linesOf(activities.map((activity) => ({ kind: 'working', activity })))).toEqual([
       expect.stringMatching(/^Evaluating the final model/),
       expect.stringMatching(/local-only model/),
     ]);
   });
 
+  it('announce the final test once, and then count its texts', () => {
+    expect(linesOf(upTo(20).map((done) => ({ kind: 'working', activity: 'testing', done, total: 20 })))).toEqual([
+      'Evaluating the final model on this computer.',
+      expect.stringMatching(/^Evaluating the final model, text 12 of 20 /),
+    ]);
+  });
+
   it.each<[RegExp, (done: number) => HospitalEvent]>([
     [/text 11 of 20 /, (done) => ({ kind: 'working', activity: 'readingTexts', done, total: 20 })],
+    [/response 11 of 20 /, (done) => ({ kind: 'working', activity: 'writingResponses', done, total: 20 })],
     [/linear models, sum 11\.$/, (done) => ({ kind: 'working', activity: 'fittingLinear', done })],
     [/server .* step 11 of 20 /, (at) => ({ kind: 'server-step', round: 1, step: at, steps: 20, ...numbers })],
     [/local-only .* step 11 of 20 /, (at) => ({ kind: 'alone-step', step: at, steps: 20 })],

@@ -220,7 +220,7 @@ export const studyScenarios: readonly Scenario[] = [
     name: 'study-computing',
     place: `#/studies/${id}`,
     state: () => {
-      const work = { activity: 'testing', sinceMs: pictureNowMs - 130_000 } as const;
+      const work = { activity: 'testing', done: 129, total: 412, sinceMs: pictureNowMs - 130_000 } as const;
       return withStudies(studyView({ progress: { ...studyView().progress, phase: 'waiting-result', work } }));
     },
   },

@@ -43,9 +43,17 @@ export const serverProofSchema = z.object({
 });
 export type ServerProof = z.infer<typeof serverProofSchema>;
 
-/** A hospital's computation that has no training steps to report. `done` and `total` count texts, or the sums on this connection. */
+/** A hospital's computation that has no training steps to report. `done` and `total` count texts, responses, or the sums on this connection. */
 export const workSchema = z.object({
-  activity: z.enum(['readingTexts', 'fittingLinear', 'choosingModel', 'validating', 'testing', 'trainingLocalOnly']),
+  activity: z.enum([
+    'readingTexts',
+    'fittingLinear',
+    'choosingModel',
+    'validating',
+    'testing',
+    'writingResponses',
+    'trainingLocalOnly',
+  ]),
   done: z.int().positive().optional(),
   total: z.int().positive().optional(),
 });

@@ -120,7 +120,7 @@ export async function evaluateModel(...given: Parameters<typeof judgeModel>): Pr
 
 /**
  * Works like `evaluateModel`, but also returns the curves and every prediction.
- * @param onBatch Called after each batch, as a heartbeat.
+ * @param onBatch Called after each batch as a heartbeat, with the number of texts so far if that is known.
  * @param decision If null, predictions are uncalibrated and use the default threshold. The loss always uses the raw logits.
  * @throws Failure data-empty if there are no texts; cancelled.
  */
@@ -131,7 +131,7 @@ export async function judgeModel(
   parameters: Float32Array,
   batchSize: number,
   signal?: AbortSignal,
-  onBatch: () => void = () => undefined,
+  onBatch: (done?: number) => void = () => undefined,
   decision: Decision | null = null,
 ): Promise<Judgement> {
   if (texts.length === 0) throw failureFor('data-empty', 'nothingToEvaluate');
@@ -140,7 +140,7 @@ export async function judgeModel(
     return await evaluator.judgeLinear(definition.words, texts, { signal, onHeartbeat: onBatch });
   const all: Float32Array[] = texts.map(() => new Float32Array(0));
   const losses: TextLoss[] = texts.map(() => ({ sum: 0, targets: 0 }));
-  let [totalLoss, counted] = [0, 0];
+  let [totalLoss, counted, done] = [0, 0, 0];
   const predict = session.predictor(parameters, signal);
   for (const indices of planByMemory(definition, texts, batchSize)) {
     if (signal?.aborted) throw cancellation();
@@ -149,7 +149,7 @@ export async function judgeModel(
     const { logits, rowLosses, batch } = await predict(batchTexts, atOnce);
     for (let row = 0; row < batch.labelled; row++) totalLoss += expectDefined(rowLosses[row], 'loss');
     counted += batch.labelled;
-    onBatch();
+    onBatch((done += indices.length));
     const byText = logitsByText(logits, batchTexts, session.definition.head);
     let end = 0;
     for (const [row, index] of indices.entries()) {

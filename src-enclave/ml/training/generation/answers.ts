@@ -28,6 +28,8 @@ export type Writer = {
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
   readonly onHeartbeat?: (() => void) | undefined;
+  /** Called before each batch, with the number of responses that have ended and their total. */
+  readonly onWritten?: ((done: number, responses: number) => void) | undefined;
 };
 
 /** The longest prompt that the messages of a split study can carry. */
@@ -195,7 +197,7 @@ async function answersTo(
   writer: Writer,
   prompts: readonly (readonly number[])[],
   maxNewTokens: number,
-  { signal, onHeartbeat }: ProgressOptions,
+  { signal, onHeartbeat, onWritten }: ProgressOptions,
 ): Promise<readonly Draft[]> {
   const drafts = prompts.map((prompt) => newDraft(writer, prompt, maxNewTokens));
   for (;;) {
@@ -204,6 +206,7 @@ async function answersTo(
     const longestPart = open.reduce((most, draft) => Math.max(most, nextPart(writer, draft)), 0);
     for (const places of batchesOf(writer.session, open.map(tokensSoFar), longestPart)) {
       const batch = places.map((place) => expectDefined(open[place], 'draft'));
+      onWritten?.(drafts.filter(({ state }) => state !== 'writing').length, drafts.length);
       for await (const _ of extend(writer, batch, { sampling: greedy, seed: 0 }, signal)) onHeartbeat?.();
     }
   }

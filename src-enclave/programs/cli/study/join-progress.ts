@@ -25,6 +25,8 @@ function workOf(event: HospitalEvent): Work | null {
   }
   if (event.kind !== 'working' || event.done === undefined) return null;
   const { activity, done, total = null } = event;
+  if (activity === 'testing') return { title: 'Evaluating the final model', unit: 'text', done, total };
+  if (activity === 'writingResponses') return { title: 'Evaluating the final model', unit: 'response', done, total };
   return activity === 'readingTexts'
     ? { title: 'Reading texts with the model', unit: 'text', done, total }
     : { title: 'Fitting the linear models', unit: 'sum', done, total };
@@ -34,14 +36,18 @@ function workOf(event: HospitalEvent): Work | null {
 export function createJoinProgress(): (event: HospitalEvent, atMs: number) => string | null {
   /** The state at the last line, or at the start of the current work. The remaining time is estimated from the rate since then. */
   let last: (Work & { readonly atMs: number }) | null = null;
+  let hasAnnouncedTest = false;
   return (event, atMs) => {
     const activity = event.kind === 'working' && event.activity;
-    if (activity === 'testing') return 'Evaluating the final model on this computer.';
+    if (activity === 'testing' && !hasAnnouncedTest) {
+      hasAnnouncedTest = true;
+      return 'Evaluating the final model on this computer.';
+    }
     if (activity === 'trainingLocalOnly') return 'Training and testing a local-only model for comparison.';
     const work = workOf(event);
     if (work === null) return null;
     const { title, unit, done, total } = work;
-    if (last?.title !== title || done < last.done) last = { ...work, atMs };
+    if (last?.title !== title || last.unit !== unit || done < last.done) last = { ...work, atMs };
     if (atMs - last.atMs < lineIntervalMs || done === last.done || done === total) return null;
     const secondsEach = (atMs - last.atMs) / 1000 / (done - last.done);
     last = { ...work, atMs };

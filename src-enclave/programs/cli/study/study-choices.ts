@@ -40,7 +40,7 @@ import type { Proposal } from '../../../ml/training/federated/recommend-mode.ts'
 import { usesOfOptions } from '../../../common/schemas/datasets/stated-uses.ts';
 import { meaningsOf } from '../../../workflows/runs/label-descriptions.ts';
 import { likeRun, withNumbersOf, type EarlierRun, type LikeRun } from '../../../workflows/studies/like-run.ts';
-import { readRunPlan } from '../../../workflows/runs/folder/run-folder.ts';
+import { readRunPlan } from '../../../workflows/runs/folder/read-plan.ts';
 import { chosenOptions } from '../../../workflows/runs/plan/chosen-options.ts';
 import { identifierOf, nameProblem, namesInTerms } from '../../../common/schemas/study/real-names.ts';
 import { readForm, type FormChoice } from '../../../data/forms/read-form.ts';

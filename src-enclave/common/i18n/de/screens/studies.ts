@@ -256,6 +256,8 @@ export const studies: Translation<typeof english> = {
     choosingModel: 'Die Modelle werden mit den anderen Krankenhäusern auf den Validierungsdaten verglichen.',
     validating: 'Das Modell wird auf dem Validierungsdatensatz dieses Krankenhauses ausgewertet.',
     testing: 'Das fertige Modell wird auf diesem Computer ausgewertet.',
+    testingTexts: 'Das fertige Modell wird auf diesem Computer ausgewertet: Text {{done}} von {{total}}.',
+    writingResponses: 'Zur Auswertung des fertigen Modells werden Antworten erzeugt: Antwort {{done}} von {{total}}.',
     trainingLocalOnly: 'Zum Vergleich wird ein Modell nur mit den Daten dieses Krankenhauses trainiert und getestet.',
     computingStates: 'Die zu sendenden Hidden States werden berechnet: Teil {{step}} von {{steps}}.',
     sendingStates: 'Verschlüsselte Hidden States werden an den Server gesendet: Teil {{step}} von {{steps}}.',

@@ -244,6 +244,8 @@ export const studies = {
     choosingModel: 'Comparing models on the validation sets with the other hospitals.',
     validating: 'Evaluating the model on this hospital’s validation set.',
     testing: 'Evaluating the final model on this computer.',
+    testingTexts: 'Evaluating the final model on this computer: text {{done}} of {{total}}.',
+    writingResponses: 'Generating responses to evaluate the final model: response {{done}} of {{total}}.',
     trainingLocalOnly: 'Training and testing a model on this hospital’s data only, for comparison.',
     computingStates: 'Computing the hidden states to send: part {{step}} of {{steps}}.',
     sendingStates: 'Sending encrypted hidden states to the server: part {{step}} of {{steps}}.',
