@@ -2,11 +2,12 @@
 
     python classify.py "A text" ["Its pair"]
 
-In Python, call `Classifier(folder)(text)`. Requires onnxruntime, safetensors and tokenizers below version 1.
+In Python, call `Classifier(folder)(text)`, or `Classifier(folder).many(texts)`, which is faster for many texts.
+Requires onnxruntime, safetensors and tokenizers below version 1.
 This script does not redact identifiers, and does not convert HTML or RTF to plain text.
 """
 
-import collections, importlib, json, math, os, pathlib, re, sys, unicodedata, zlib
+import bisect, collections, importlib, itertools, json, math, os, pathlib, re, sys, unicodedata, zlib
 from collections.abc import Callable, Iterator
 
 # ONNX Runtime sends telemetry to Microsoft unless this is set before it is first imported.
@@ -18,6 +19,7 @@ if not tokenizers.__version__.startswith("0."):
     raise ImportError(f'This script does not support tokenizers {tokenizers.__version__}. Run: pip install "tokenizers<1"')
 
 Ids = list[int]
+TEXTS_AT_ONCE, TOKENS_AT_ONCE, REMEMBERED_WINDOWS = 128, 512, 2**15
 # The places to split a text, in order of preference: after a sentence, after a line, after a word.
 BOUNDARIES = [r"(?<=[.!?])(?=\s)|(?<=[。！？])|(?<=\S)(?=[^\S\n]*\n[^\S\n]*\n)", r"(?=\n)", r"(?<=\S)(?=\s)"]
 
@@ -105,7 +107,8 @@ def word_logits(tensors, *texts):
     for kind, own in hashes.items():
         terms, idf, weight = (tensors[kind + name] for name in ("terms", "idf", "weight"))
         counts = collections.Counter(term % 2**24 for term in own)
-        values = {i: (1 + math.log(counts[term])) * idf[i] for i, term in enumerate(terms) if term in counts}
+        places = [(bisect.bisect_left(terms, term), term) for term in sorted(counts)]
+        values = {i: (1 + math.log(counts[term])) * idf[i] for i, term in places if term in terms[i : i + 1]}
         length = math.hypot(*values.values())
         if kind + "starts" in tensors:  # The weights are sparse.
             starts, labels = tensors[kind + "starts"], tensors[kind + "labels"]
@@ -180,6 +183,7 @@ class Classifier:
         words = safetensors.numpy.load_file(folder / "word_head.safetensors") if self.card.get("words") else {}
         self.words = {name: tensor.tolist() for name, tensor in words.items()}
         self.keywords = [self.words.pop(name) for name in ("keyword_text", "keyword_weight") if name in words]
+        self.known = collections.OrderedDict()
 
     def load(self, folder):
         """Loads the tokenizer and the network. entities.py replaces this method and `logits`, and needs no ONNX Runtime."""
@@ -195,7 +199,7 @@ class Classifier:
         if "window" not in card and "statements" not in card:
             tokenizer.enable_truncation(card["maxTokens"], strategy="only_second" if card.get("task") == "context" else "longest_first")
             encoded = tokenizer.encode(*texts)
-            return [(encoded.ids, encoded.type_ids)]
+            return [(tuple(encoded.ids), tuple(encoded.type_ids))]
         shape = tokenizer.encode(*["a"] * len(texts))
         slots = [(slot, own, kind) for at, (slot, own, kind) in enumerate(zip(shape.sequence_ids, shape.ids, shape.type_ids))
                  if slot is None or slot not in shape.sequence_ids[:at]]
@@ -216,12 +220,31 @@ class Classifier:
                 raise ValueError(f"The text has more than {limit} tokens.")
         return rows
 
-    def logits(self, ids, types):
-        given = {"input_ids": ids, "token_type_ids": types, "attention_mask": [1] * len(ids)}
-        inputs = {name: numpy.array([row], numpy.int64) for name, row in given.items()}
+    def run(self, windows):
+        """Returns the network's logits for a batch of windows."""
+        length = max(len(ids) for ids, _ in windows)
+        padded = lambda rows: numpy.array([[*row, *[0] * (length - len(row))] for row in rows], numpy.int64)
+        ids, types = zip(*windows)
+        inputs = {"input_ids": padded(ids), "token_type_ids": padded(types), "attention_mask": padded([1] * len(row) for row in ids)}
         # Word logits affect only the `probabilities` output, so pass zeros. They are added after the windows are pooled.
-        inputs["word_logits"] = numpy.zeros((1, len(self.card["labels"])), numpy.float32)
-        return self.session.run(["logits"], {one.name: inputs[one.name] for one in self.session.get_inputs()})[0][0]
+        inputs["word_logits"] = numpy.zeros((len(windows), len(self.card["labels"])), numpy.float32)
+        return self.session.run(["logits"], {one.name: inputs[one.name] for one in self.session.get_inputs()})[0]
+
+    def logits(self, ids, types):
+        return self.run([(ids, types)])[0]
+
+    def window_logits(self, windows):
+        """Returns the logits by window. Reports repeat their statements, so the most recently used windows are remembered."""
+        found = {window: self.known.pop(window, None) for window in windows}
+        missing = sorted((window for window, logits in found.items() if logits is None), key=lambda window: -len(window[0]))
+        while missing:
+            count = max(1, TOKENS_AT_ONCE // len(missing[0][0]))
+            batch, missing = missing[:count], missing[count:]
+            found.update(zip(batch, self.run(batch).tolist()))
+        self.known.update(found)
+        while len(self.known) > REMEMBERED_WINDOWS:
+            self.known.popitem(last=False)
+        return found
 
     def spans(self, text):
         """Returns the entities in a text. `start` and `end` are character offsets."""
@@ -257,11 +280,24 @@ class Classifier:
 
     def __call__(self, *texts):
         """Returns the predicted labels and their probabilities for a text or pair, or the entities in a text."""
+        return next(self.many([texts]))
+
+    def many(self, cases):
+        """Yields the result of each text or pair, in order."""
+        cases = ((case,) if isinstance(case, str) else case for case in cases)
         if self.card.get("pooling") == "tokens":
-            return self.spans(*texts)
+            yield from itertools.starmap(self.spans, cases)
+            return
         # Like Cloister's readers, compose accents that are stored as separate characters.
-        texts = [unicodedata.normalize("NFC", text) if re.search("[\u0300-\u036f]", text) else text for text in texts]
-        rows = numpy.array([self.logits(*window) for window in self.windows(texts)], numpy.float64)
+        composed = lambda text: unicodedata.normalize("NFC", text) if re.search("[\u0300-\u036f]", text) else text
+        while some := [list(map(composed, texts)) for texts in itertools.islice(cases, TEXTS_AT_ONCE)]:
+            windows = list(map(self.windows, some))
+            logits = self.window_logits(itertools.chain.from_iterable(windows))
+            for texts, own in zip(some, windows):
+                yield self.result(texts, numpy.array([logits[window] for window in own], numpy.float64))
+
+    def result(self, texts, rows):
+        """Returns the prediction for a text or pair, given the logits of its windows."""
         logits = (numpy.logaddexp.reduce(4 * rows) - math.log(len(rows))) / 4
         if self.words:
             logits += word_logits(self.words, *(map(self.reader.as_sentences, texts) if self.reader else texts))

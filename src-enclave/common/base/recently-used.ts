@@ -9,8 +9,9 @@ export function markUsed<Key, Value>(
 ): Value | undefined {
   cache.delete(key);
   cache.set(key, value);
-  const [oldest] = cache;
-  if (cache.size <= capacity || oldest === undefined) return undefined;
+  // Finding the first entry passes over all that were deleted before it, so it is done only when needed.
+  const [oldest] = cache.size > capacity ? cache : [];
+  if (oldest === undefined) return undefined;
   cache.delete(oldest[0]);
   return oldest[1];
 }

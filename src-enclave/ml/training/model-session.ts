@@ -32,8 +32,10 @@ import {
   predictTokens,
   rowsIn,
   windowsAtOnce,
+  type ComputeWindows,
   type WindowModel,
 } from './batching/window-steps.ts';
+import { KnownWindows, overDistinctWindows } from './batching/known-windows.ts';
 
 type Prediction = {
   /** Shape [texts, classes], possibly followed by padding rows. Empty for generative models. */
@@ -48,6 +50,7 @@ type Dropout = { readonly seed: number; readonly step: number };
 
 const noDropout: Dropout = { seed: 0, step: 0 };
 const hasWindows = ({ windows }: EncodedText): boolean => windows !== undefined;
+const nothingKnown = () => ({ losses: new KnownLosses(), logits: new KnownWindows(), pooled: new KnownWindows() });
 const gridKey = ({ batch, tokens, packed, sharesPrefix }: Bucket): string =>
   [batch, tokens, packed, sharesPrefix].join();
 const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, { ids }) => sum + ids.length, 0);
@@ -68,7 +71,7 @@ export class ModelSession {
   readonly #executor: Executor;
   readonly #stateBatches: StateBatches | null;
   readonly #programs: ProgramCache;
-  readonly #knownLosses = new KnownLosses();
+  #known = nothingKnown();
 
   /** With `states`, only the layers after their cut are computed, and the texts need no input tokens. */
   constructor(definition: ModelDefinition, executor: Executor, states: CutStates | BorrowedStates | null = null) {
@@ -277,23 +280,28 @@ export class ModelSession {
     return { batch, outputs: (await this.#run(program, batch, texts, given, signal)).outputs };
   }
 
+  /** @param known The results of earlier calls. A training step has none, because each step has other parameters. */
   async #ofWindows(
     texts: readonly EncodedText[],
     name: 'logits' | 'pooled',
     parameters: Float32Array,
     signal?: AbortSignal,
+    known?: KnownWindows,
   ): Promise<readonly Float32Array[]> {
     const width = name === 'logits' ? this.#classes : this.definition.config.hiddenSize;
-    return await overWindows(texts, async (windows) => {
+    const compute: ComputeWindows = async (windows) => {
       const inputs = new Map(name === 'pooled' ? [[vectorCountInput, Int32Array.of(windows.length)]] : []);
       const { outputs } = await this.#evaluate(windows, windowsAtOnce, parameters, signal, inputs);
       return rowsIn(expectDefined(outputs.get(name), name), width, windows.length);
-    });
+    };
+    // Given hidden states can differ although the tokens are the same, and a server has no tokens at all.
+    if (this.states !== null) return await overWindows(texts, compute);
+    return await overDistinctWindows(texts, compute, known?.at(parameters));
   }
 
   /** Returns the input of a classifier's head for each text, with the shape [windows, hidden]. */
   vectors(texts: readonly EncodedText[], parameters: Float32Array, signal?: AbortSignal) {
-    return this.#ofWindows(texts, 'pooled', parameters, signal);
+    return this.#ofWindows(texts, 'pooled', parameters, signal, this.#known.pooled);
   }
 
   async predict(
@@ -314,7 +322,7 @@ export class ModelSession {
         this.#evaluate(batch, atOnce, parameters, signal),
       );
     if (head.kind !== 'languageModel') return (texts) => ofTokens(texts, windowsAtOnce);
-    const lossesOf = this.#knownLosses.at(parameters);
+    const lossesOf = this.#known.losses.at(parameters);
     return async (texts, batchSize) => {
       const atOnce = Math.min(batchSize, fittingTexts(this.definition, texts));
       const rowLosses = joined(
@@ -339,7 +347,7 @@ export class ModelSession {
       const rowLosses = expectDefined(outputs.get('rowLosses'), 'rowLosses');
       return { logits, rowLosses, batch, windowLogits: rowsIn(logits, classes, texts.length) };
     }
-    const windowLogits = await this.#ofWindows(texts, 'logits', parameters, signal);
+    const windowLogits = await this.#ofWindows(texts, 'logits', parameters, signal, this.#known.logits);
     const logits = texts.map((text, place) =>
       plusWords(poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits, words, wordSourcesOf(text)),
     );
@@ -421,7 +429,13 @@ export class ModelSession {
     return expectDefined(outputs.get('table'), 'table');
   }
 
+  /** Drops the remembered results, so that a measurement times their computation. */
+  forgetResults(): void {
+    this.#known = nothingKnown();
+  }
+
   async dispose(): Promise<void> {
+    this.forgetResults();
     await this.generator.dispose();
     await this.#programs.dispose();
   }

@@ -1,5 +1,5 @@
 // The benchmark's inference case: whole letters go through the frozen encoder, as they do before a linear model is fitted. Our time covers
-// everything from the texts to one vector per window. A peer receives passages that are already cut, and only has to tokenise them.
+// everything from the texts to one vector per window. A peer receives the distinct passages, already cut, and only has to tokenise them.
 
 import { expectDefined } from '../../common/base/expect.ts';
 import { sumOf } from '../../common/base/sums.ts';
@@ -14,6 +14,8 @@ import { rowsIn } from '../../ml/training/batching/window-steps.ts';
 import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
 import { samples } from '../../common/schemas/datasets/samples.ts';
+import type { TokenIds } from '../../ml/training/batching/token-pool.ts';
+import { windowsOf } from '../../ml/training/batching/windows.ts';
 
 function readerOf({ config }: Checkpoint) {
   const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
@@ -21,6 +23,10 @@ function readerOf({ config }: Checkpoint) {
   const { task } = samples.letters;
   return { definition, reading: { ...chooseReading({ task, maxTokens: null }, definition), task } };
 }
+
+const distinct = <Window extends { readonly ids: TokenIds }>(windows: readonly Window[]): readonly Window[] => [
+  ...new Map(windows.map((window) => [Array.from(window.ids).join(), window])).values(),
+];
 
 export type Letters = {
   readonly letters: readonly string[];
@@ -41,8 +47,8 @@ export async function lettersOfLaps(model: string, count: number, laps: number):
       const some = Array.from({ length: count }, (__, place) =>
         expectDefined(all[(lap * count + place) % all.length], 'letter'),
       );
-      const windows = some.flatMap(
-        (one) => cutIntoWindows(one, checkpoint.tokenizer(), checkpoint.config, reading).windows,
+      const windows = distinct(
+        some.flatMap((one) => cutIntoWindows(one, checkpoint.tokenizer(), checkpoint.config, reading).windows),
       );
       return {
         letters: some.map(({ first }) => first),
@@ -69,8 +75,13 @@ export function letterReader(
   return async (letters) => {
     const examples = letters.map((first, row) => ({ row, first, second: null, label: 0, answer: null }));
     const { texts } = encodeExamples(examples, checkpoint.tokenizer(), config, reading);
+    frozen.session.forgetResults();
     await frozen.read(texts);
-    const vectors = texts.flatMap((text) => rowsIn(frozen.vectorsOf(text), config.hiddenSize));
+    const windows = texts.flatMap((text) => {
+      const rows = rowsIn(frozen.vectorsOf(text), config.hiddenSize);
+      return windowsOf(text).map(({ ids }, row) => ({ ids, vector: expectDefined(rows[row], 'vector') }));
+    });
+    const vectors = distinct(windows).map(({ vector }) => vector);
     return (
       sumOf(vectors.map((vector) => Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))) / vectors.length
     );

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
-import { readRunPlan } from '../../../src-enclave/workflows/runs/folder/run-folder.ts';
+import { readRunPlan } from '../../../src-enclave/workflows/runs/folder/read-plan.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { dataFlags, tasks, writeEveryTask } from '../../support/combinations.ts';
 import { wordsOf } from '../../support/command-words.ts';

@@ -173,7 +173,7 @@ function inPython(lines: string, given: unknown): unknown {
 async function inBoth(adapter: string, cases: readonly (readonly string[])[]) {
   const folder = await exported(adapter, { format: 'onnx' });
   const script =
-    'sys.path.insert(0, given["folder"])\nimport classify\nask = classify.Classifier()\nfound = [ask(*texts) for texts in given["cases"]]';
+    'sys.path.insert(0, given["folder"])\nimport classify\nask = classify.Classifier()\nfound = [*ask.many(given["cases"][:-1]), ask(*given["cases"][-1])]';
   const computing = { engine: 'auto', arithmetic: 'float32', threads: 1 } as const;
   const model = await openPredictor({ adapter, model: null, weights: 'stored', storeRoot: folder, ...computing });
   onTestFinished(model.dispose);

@@ -25,10 +25,13 @@ function windowBatches(windows: readonly EncodedText[]): readonly (readonly Enco
   );
 }
 
+/** Returns one result for each window of a batch. */
+export type ComputeWindows = (batch: readonly EncodedText[]) => Promise<readonly Float32Array[]>;
+
 /** Returns, for each text, the results of `compute` for its windows, concatenated in order. */
 export async function overWindows(
   texts: readonly EncodedText[],
-  compute: (batch: readonly EncodedText[]) => Promise<readonly Float32Array[]>,
+  compute: ComputeWindows,
 ): Promise<readonly Float32Array[]> {
   const known = new Map<EncodedText, Float32Array>();
   for (const batch of windowBatches(texts.flatMap(windowsOf)))

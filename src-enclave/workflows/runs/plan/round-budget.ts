@@ -126,7 +126,10 @@ async function measureCost(
   const step = await timeSteps({ session, texts: train, initial }, steps, signal);
   const testLengths = test.map(({ ids }) => ids.length);
   const evaluated = spread(chosen(test, planEvaluation(testLengths, evaluationBatch)), samples);
-  const seconds = await timed(evaluated, async (part) => await session.predict(part, evaluationBatch, initial, signal));
+  const seconds = await timed(evaluated, async (part) => {
+    session.forgetResults();
+    await session.predict(part, evaluationBatch, initial, signal);
+  });
   return { step, batch: seconds, spent: (performance.now() - since) / 1000 };
 }
 
