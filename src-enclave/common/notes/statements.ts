@@ -8,6 +8,7 @@ import { linesOf, listMarker, type Line } from './lines.ts';
 import { isHeadingWord, sentencesOf } from './sentences.ts';
 import { endsWithColon, lengthOf, textOf, type Word } from './words.ts';
 import { recordSeparator } from '../base/record-separator.ts';
+import { remembering } from '../base/remembering.ts';
 
 export type Statement = {
   /** The offsets of its sentence in the note, in UTF-16 code units. The items of a check list on one line share them. */
@@ -125,10 +126,10 @@ function withVerdicts(statements: Iterable<Statement>): readonly Statement[] {
 }
 
 /** Returns the statements of a text in order, with each note's page headers and footers last. It takes linear time. */
-export function statementsOf(text: string): readonly Statement[] {
+export const statementsOf = remembering((text): readonly Statement[] =>
   // Markdown's bold type is replaced by zero-width spaces, which keeps the offsets.
-  return Array.from(text.replaceAll('**', '\u200B\u200B').matchAll(notePattern)).flatMap(({ 0: note, index }) => {
+  Array.from(text.replaceAll('**', '\u200B\u200B').matchAll(notePattern)).flatMap(({ 0: note, index }) => {
     const { body, furniture } = linesOf(note, index);
     return [...withVerdicts(statementsOfLines(body)), ...statementsOfLines(furniture)];
-  });
-}
+  }),
+);

@@ -6,6 +6,7 @@ import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { addKeywordLogits, type KeywordHead } from './keyword-head.ts';
 import { wordLists, type WordSource } from './word-scopes.ts';
+import { remembering } from '../../../common/base/remembering.ts';
 
 /** Terms are whole numbers that float32 holds exactly, because all tensors of an adapter are float32. */
 export const termBits = 24;
@@ -111,8 +112,17 @@ function gramsOf(word: string, number: number): readonly number[] {
   return hashes;
 }
 
-function counted(hashes: Iterable<number>, counts = new Map<number, number>(), times = 1): Map<number, number> {
-  for (const hash of hashes) counts.set(hash & termMask, (counts.get(hash & termMask) ?? 0) + times);
+/** There are at most six seeds, with and without the salt. */
+const gramsBySeed = new Map<number, (word: string) => readonly number[]>();
+
+function gramReader(seed: number): (word: string) => readonly number[] {
+  const read = gramsBySeed.get(seed) ?? remembering((word) => gramsOf(word, seed));
+  gramsBySeed.set(seed, read);
+  return read;
+}
+
+function counted(hashes: Iterable<number>, counts = new Map<number, number>()): Map<number, number> {
+  for (const hash of hashes) counts.set(hash & termMask, (counts.get(hash & termMask) ?? 0) + 1);
   return counts;
 }
 
@@ -145,8 +155,8 @@ export function countTerms(
   for (const [number, text] of texts.entries())
     for (const [scope, words] of wordLists(text, isScoped).entries()) {
       const seed = ((number + 2 * scope) * (isSalted ? salt : 1)) >>> 0;
-      for (const [word, all] of Map.groupBy(words, (one) => one))
-        counted(kind === 'words' ? [crc32(word, seed)] : gramsOf(word, seed), counts, all.length);
+      const hashesOf = kind === 'words' ? (word: string) => [crc32(word, seed)] : gramReader(seed);
+      for (const word of words) counted(hashesOf(word), counts);
     }
   return counts;
 }

@@ -4,6 +4,7 @@
 // ones. These patterns are part of the adapter format, and docs/reference/adapter-format.md has them in Python.
 
 import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
+import { remembering } from '../../../common/base/remembering.ts';
 
 /** Chinese has no spaces, so each character counts as a word. */
 const wordPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+/gu;
@@ -30,14 +31,22 @@ const scopes = new RegExp(
     `|((?:${earlier} in (?:his|her|the) (?:family|${relative})| (?:${family}))(?= )${later})`,
 );
 
+export const scopeCount = 3;
+
+const scopedWordsOf = remembering((sentence): readonly (readonly [word: string, scope: number])[] =>
+  splitWords(sentence)
+    .join(' ')
+    .split(newClause)
+    // Splitting also returns the pattern's two groups, of which one is undefined.
+    .flatMap((clause) => [...` ${clause} `.split(scopes).entries()])
+    .flatMap(([place, piece = '']) => (piece.match(/[^ ]+/g) ?? []).map((word) => [word, place % scopeCount] as const)),
+);
+
 /** Returns three lists of words: the affirmed ones, the denied or hypothetical ones, and those about a relative. */
 export function wordsByScope(text: string): readonly (readonly string[])[] {
   const found: string[][] = [[], [], []];
   for (const sentence of text.split(sentenceEnd))
-    for (const clause of splitWords(sentence).join(' ').split(newClause))
-      // Splitting also returns the pattern's two groups, of which one is undefined.
-      for (const [place, piece = ''] of ` ${clause} `.split(scopes).entries())
-        for (const word of piece.split(' ')) if (word !== '') found[place % found.length]?.push(word);
+    for (const [word, scope] of scopedWordsOf(sentence)) found[scope]?.push(word);
   return found;
 }
 
@@ -61,8 +70,6 @@ export const wordSourcesOf = ({ source, hasStatements, bags }: Row): readonly Wo
   hasStatements ? source?.map((note) => ({ note })) : (source ?? bags);
 
 const isWordBag = (source: WordSource): source is WordBag => Array.isArray(source);
-
-export const scopeCount = 3;
 
 /** Returns null for a bag. */
 export const textOfSource = (source: WordSource): string | null =>

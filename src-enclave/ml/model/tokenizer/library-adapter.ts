@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { correctedPreTokenizer, correctParts } from './library-corrections.ts';
 import type { LibraryTokenizer } from './library-types.ts';
 import type { TokenizerCore } from './text-tokenizer.ts';
+import { remembering } from '../../../common/base/remembering.ts';
 
 const MAX_ID = 1 << 22;
 
@@ -64,6 +65,13 @@ function withType(model: unknown): unknown {
   return { ...fields.data, type: Array.isArray(vocab) ? 'Unigram' : 'merges' in fields.data ? 'BPE' : 'WordPiece' };
 }
 
+/** The library's WordPiece tries every prefix of every word, and unlike its BPE it has no cache. */
+function rememberPieces({ model }: LibraryTokenizer): void {
+  const encode = model.encode.bind(model);
+  const piecesOf = remembering((word) => encode([word]));
+  model.encode = (words) => words.flatMap(piecesOf);
+}
+
 type BuiltTokenizer = Omit<TokenizerCore, 'template'> & { readonly largestId: number };
 
 /** @throws ZodError, or an error from the library, if the tokenizer cannot be built. */
@@ -72,6 +80,7 @@ export function buildTokenizer(json: unknown): BuiltTokenizer {
   const pre_tokenizer = correctedPreTokenizer(parsed.pre_tokenizer);
   const tokenizer: LibraryTokenizer = new Tokenizer({ ...parsed, pre_tokenizer, post_processor: null }, {});
   correctParts(tokenizer);
+  if (parsed.model.type === 'WordPiece') rememberPieces(tokenizer);
   const vocabulary = tokenizer.get_vocab(true);
   const ids = [...vocabulary.values()];
   const special = new Set(parsed.added_tokens.filter((token) => token.special).map((token) => token.id));
@@ -80,7 +89,7 @@ export function buildTokenizer(json: unknown): BuiltTokenizer {
     largestId: ids.reduce((largest, value) => Math.max(largest, value), 0),
     specialIds: [...special].sort((left, right) => left - right),
     tokenId: (token) => tokenizer.token_to_id(token) ?? null,
-    plainIds: (text) => tokenizer.encode(text, { add_special_tokens: false }).ids,
+    plainIds: remembering((text) => tokenizer.encode(text, { add_special_tokens: false }).ids),
     plainText(given, keepSpecial) {
       const kept = given.filter(
         (value) => tokenizer.id_to_token(value) !== undefined && (keepSpecial || !special.has(value)),

@@ -34,6 +34,7 @@ declare module '@huggingface/tokenizers' {
 }
 
 export type LibraryTokenizer = {
+  model: { encode(words: string[]): string[] };
   normalizer: Normalizer | null;
   decoder: Decoder | null;
   encode(text: string, options: { readonly add_special_tokens: boolean }): { readonly ids: number[] };

@@ -13,6 +13,7 @@ import { cutIntoWindows, type Window } from '../batching/cut-windows.ts';
 import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
 import { addKeywordLogits } from '../../model/heads/keyword-head.ts';
+import { remembering } from '../../../common/base/remembering.ts';
 
 export type Reader = {
   readonly definition: Pick<ModelDefinition, 'config' | 'words'>;
@@ -42,6 +43,17 @@ function startOf(text: string, windows: readonly Window[], place: number): numbe
 
 type Texts = Pick<Example, 'first' | 'second'>;
 
+const statementReaders = new WeakMap<WordHead, (note: string) => Float64Array>();
+
+/** Returns the logits of a window's terms, without its keywords. Those of a statement are remembered, because reports repeat it. */
+function termLogitsOf(words: WordHead, source: WordSource): Float64Array {
+  const { keywords: _keywords, ...terms } = words;
+  if (typeof source === 'string' || !('note' in source)) return wordLogits(terms, [source]);
+  const read = statementReaders.get(words) ?? remembering((note) => wordLogits(terms, [{ note }]));
+  statementReaders.set(words, read);
+  return read(source.note);
+}
+
 /**
  * Adds a window's word-count logits to the model's. A window's own TF-IDF vector has norm 1, but its part of the whole text's vector has a
  * norm of about 1 / √windows, so they are scaled down by that factor. Keywords count in full.
@@ -54,9 +66,8 @@ export function withWordLogits(
 ): number[] {
   const sum = Float64Array.from(logits);
   if (words === null) return [...sum];
-  const { keywords, ...terms } = words;
-  if (keywords) addKeywordLogits(keywords, source, sum);
-  return Array.from(wordLogits(terms, [source]), (logit, label) => (sum[label] ?? 0) + logit / Math.sqrt(windows));
+  if (words.keywords) addKeywordLogits(words.keywords, source, sum);
+  return Array.from(termLogitsOf(words, source), (logit, label) => (sum[label] ?? 0) + logit / Math.sqrt(windows));
 }
 
 /** Returns each window of a text with its own logits. */

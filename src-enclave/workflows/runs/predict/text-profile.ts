@@ -54,7 +54,8 @@ function mixed(value: number): number {
 function measure(text: EncodedText) {
   const read = Array.from(text.ids).slice(0, completionStart(text) || undefined);
   const vector = new Float64Array(profileDimensions);
-  for (const id of new Set(read))
+  const distinct = new Set(read);
+  for (const id of distinct)
     for (let start = 0; start < profileDimensions; start += 32) {
       const signs = mixed((id + 1) * profileDimensions + start);
       for (let bit = 0; bit < 32; bit++) vector[start + bit] = (vector[start + bit] ?? 0) + ((signs >>> bit) & 1) - 0.5;
@@ -65,7 +66,7 @@ function measure(text: EncodedText) {
     vector: Array.from(vector, (value) => value / norm),
     length: Math.log(Math.max(1, read.length)),
     // Tokenizers number their tokens roughly by frequency, so technical terms have high IDs.
-    rarity: Math.log(meanOf([1, ...new Set(read)])),
+    rarity: Math.log(meanOf([1, ...distinct])),
     // A tokenizer cuts a foreign language into shorter pieces.
     tokenSize: characters ? Math.log(characters / (read.length + (text.unread ?? 0))) : 0,
   };
