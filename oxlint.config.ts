@@ -49,7 +49,7 @@ export default defineConfig({
     'vitest/valid-expect': ['error', { maxArgs: 2 }],
     'import/no-named-as-default-member': 'off',
   },
-  ignorePatterns: ['node_modules', 'assets', 'tests/fixtures', 'coverage', 'dist'],
+  ignorePatterns: ['node_modules', 'assets', 'tests/fixtures', 'coverage', 'dist', 'dist-cli'],
   overrides: [
     { files: ['tests/golden/**'], rules: { 'vitest/no-disabled-tests': 'off' } },
     { files: ['src-renderer/**'], rules: { 'import/no-unassigned-import': ['error', { allow: ['**/*.css'] }] } },

@@ -4,7 +4,8 @@
 import * as nodeModule from 'node:module';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { currentBundle, installation } from './bundle.js';
 import { endWithParent, findNode, handOver, isNodeRecent, refuse } from './launch.js';
 import { whyUnsupported } from './supported-system.js';
 
@@ -17,8 +18,11 @@ if (isNodeRecent) {
   // Compiled once, the sources load in half the time. The cache is not in the shared temporary folder, where others could put code.
   process.env.NODE_COMPILE_CACHE ??= join(homedir(), '.cache', 'cloister');
   nodeModule.enableCompileCache(process.env.NODE_COMPILE_CACHE);
-  await import('./strip-types.js');
-  await import('../src-enclave/programs/cli/main.ts');
+  const bundle = currentBundle(installation);
+  if (bundle === null) {
+    await import('./strip-types.js');
+    await import('../src-enclave/programs/cli/main.ts');
+  } else await import(pathToFileURL(bundle).href);
 } else {
   if (unsupported !== null) refuse(unsupported);
   const args = [fileURLToPath(import.meta.url), ...process.argv.slice(2)];

@@ -86,7 +86,7 @@ export function enclaveConfig(plugin: Plugin): InlineConfig {
   return nodeConfig(enclavePrograms, 'es', plugin);
 }
 
-/** The command line with the programs it starts, and others, for tests: from one file each, they start in a third of the time. */
+/** The command line with the programs it starts, and others: from one file each, they start in a third of the time. */
 export function commandConfig(others: Readonly<Record<string, string>>, folder: string): InlineConfig {
   const commands = {
     cloister: 'src-enclave/programs/cli/main.ts',

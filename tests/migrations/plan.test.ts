@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { shownRecipe } from '../../src-enclave/common/schemas/results/run-plan.ts';
 import { migratePlan } from '../../src-enclave/migrations/plan.ts';
 import { readEvents } from '../../src-enclave/reports/read-events.ts';
-import { readRunPlan } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
+import { readRunPlan } from '../../src-enclave/workflows/runs/folder/read-plan.ts';
 import { planIn } from '../support/run-events.ts';
 
 const folderOf = (mode: string): string => join(import.meta.dirname, '../fixtures/released/simulations-0.5.0', mode);

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/train/parse-options.ts';
 import { isSecure } from '../../src-enclave/common/wire/aggregation-rule.ts';
-import { readRunPlan } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
+import { readRunPlan } from '../../src-enclave/workflows/runs/folder/read-plan.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf, type CliEnd } from '../support/cli-process.ts';
 import {

@@ -3,12 +3,13 @@
 
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
-import { sourceOptions } from '../../common/base/source-program.ts';
+import { ownModule, sourceOptions } from '../../common/base/source-program.ts';
 import type { GpuProvider } from '../../ml/engine/gpu-probe-result.ts';
 import type { MemorySetting } from '../../ml/engine/onnx/messages.ts';
 import { onnxRuntimeVersion } from '../../ml/engine/onnx/runtime-version.ts';
@@ -17,6 +18,7 @@ import { benchCases, type BenchCase } from './bench-cases.ts';
 import { median, type BenchReport, type CaseResult, type PeerName, type ComputeMode } from './bench-report.ts';
 import { gemmAnswer, infoAnswer, LineProcess, stepAnswer } from './line-process.ts';
 import { lettersOfLaps } from './reading-case.ts';
+import { assetPath } from '../../common/base/assets.ts';
 
 type BenchOptions = {
   /**
@@ -55,7 +57,7 @@ function computeModesOf({ arithmetic, graphics }: BenchOptions): readonly ('floa
   return [...(arithmetic === null ? arithmeticSchema.options : [arithmetic]), ...(graphics === null ? [] : [graphics])];
 }
 
-const peerScript = join(import.meta.dirname, 'pytorch_peer.py');
+const peerScript = join(dirname(assetPath()), 'src-enclave/programs/bench/pytorch_peer.py');
 
 /** Returns the peers whose packages are installed in the chosen Python, in each precision for which the processor has instructions. */
 function installedPeers({ python, compiles }: BenchOptions): readonly PeerName[] {
@@ -76,7 +78,8 @@ function installedPeers({ python, compiles }: BenchOptions): readonly PeerName[]
 }
 
 function startEngine(): LineProcess {
-  return new LineProcess(process.execPath, [...sourceOptions, join(import.meta.dirname, 'engine-process.ts')]);
+  const program = ownModule(import.meta.url, './engine-process.ts', 'bench-engine');
+  return new LineProcess(process.execPath, [...sourceOptions, fileURLToPath(program)]);
 }
 
 const loaded = z.object({ operations: z.number().default(0), trainable: z.number() });

@@ -9,7 +9,6 @@ import { isNetworkAccelerator } from '../../common/base/accelerator-address.ts';
 import type { Places } from '../../security/confinement/landlock.ts';
 import { confine, confineRelay, expectConfined } from '../../security/confinement/confine.ts';
 import { entriesOf, pathsNamedIn, textsIn } from '../../security/confinement/allowed-paths.ts';
-import { startAcceleratorRelay } from '../../workflows/host/accelerator-host.ts';
 import type { CommandPlaces, RelayPlaces } from './cli-context.ts';
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import { removeIfEmpty } from '../../common/base/remove-if-empty.ts';
@@ -60,7 +59,12 @@ export async function confineRelayCommand({ reads, own, made }: RelayPlaces): Pr
 export async function confineCommand(dataRoot: string, places: CommandPlaces): Promise<ReadonlyMap<string, string>> {
   const remote = (places.accelerators ?? []).filter(isNetworkAccelerator);
   const prepared = prepareFolders([dataRoot, ...(places.own ?? [])]);
-  const relays = await Promise.all(remote.map(async (one) => [one, await startAcceleratorRelay(one)] as const));
+  const relays = await Promise.all(
+    remote.map(async (one) => {
+      const { startAcceleratorRelay } = await import('../../workflows/host/accelerator-host.ts');
+      return [one, await startAcceleratorRelay(one)] as const;
+    }),
+  );
   if (places.gpuAgainstThreads !== undefined) {
     // This comes first, because a child of the confined process could not start CUDA (see `cudaPlaces`).
     const { probeGpu } = await import('../../workflows/host/probes.ts');

@@ -17,7 +17,7 @@ import {
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import { openInferenceModel } from '../runs/open-adapter.ts';
 import { weightsFileName } from '../../ml/model/adapters/revealing-files.ts';
-import { folderAround } from '../runs/provenance/read-lineage.ts';
+import { folderAround } from '../runs/folder/folder-around.ts';
 import { auditIdOf, releaseModel, type Release, type ReleaseRequest } from '../runs/release/release-model.ts';
 import { describeStoredResult } from '../runs/release/run-result.ts';
 import type { LocalRecords } from '../runs/release/withdrawals.ts';

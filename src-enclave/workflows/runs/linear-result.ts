@@ -6,7 +6,8 @@ import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { Metrics, RunEvent } from '../../common/schemas/results/run-events.ts';
 import { formatPercent } from '../../reports/format.ts';
 import type { Split, Trained } from './evaluation/run-evaluator.ts';
-import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
+import { linearFolder } from './folder/folder-around.ts';
+import { saveRunAdapter } from './folder/run-adapter.ts';
 import type { RunContext } from './run-context.ts';
 import { withFineTuning } from '../../common/schemas/results/provenance.ts';
 

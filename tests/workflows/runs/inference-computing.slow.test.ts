@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
-import { readRunPlan } from '../../../src-enclave/workflows/runs/folder/run-folder.ts';
+import { readRunPlan } from '../../../src-enclave/workflows/runs/folder/read-plan.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

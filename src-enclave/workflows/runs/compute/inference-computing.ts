@@ -5,8 +5,8 @@ import { resolveComputing, type Computing } from '../../../ml/engine/choose-engi
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { EvaluateOptions } from '../../../common/options/run-options.ts';
-import { readRunPlan } from '../folder/run-folder.ts';
-import { folderAround } from '../provenance/read-lineage.ts';
+import { readRunPlan } from '../folder/read-plan.ts';
+import { folderAround } from '../folder/folder-around.ts';
 import { computingFor } from './model-computing.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 

@@ -16,9 +16,10 @@ import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
 import { resemblesRunSplit } from '../../../migrations/run-split.ts';
-import { readRunOptions, readRunPlan } from '../folder/run-folder.ts';
+import { readRunPlan } from '../folder/read-plan.ts';
+import { readRunOptions } from '../folder/run-folder.ts';
 import type { RunWarning } from '../plan/run-warnings.ts';
-import { folderAround } from '../provenance/read-lineage.ts';
+import { folderAround } from '../folder/folder-around.ts';
 import type { ChosenData } from '../run-data.ts';
 
 type Values = Readonly<Record<string, unknown>>;

@@ -21,9 +21,6 @@ import type { ModelSession } from '../../../ml/training/model-session.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { listsTerms } from '../../../ml/model/heads/word-head.ts';
 
-/** The subfolder of a run that holds its linear model until the run has finished. */
-export const linearFolder = 'linear-adapter';
-
 type TrainedModel = {
   readonly definition: ModelDefinition;
   readonly session: ModelSession;

@@ -25,9 +25,7 @@ import { failureFor, failureMessage, terminalOr } from '../../../common/i18n/fai
 import { sentence } from '../../../common/i18n/message.ts';
 import { isPlainInRun } from '../../../security/storage/plain-files.ts';
 import { migrateRunOptions } from '../../../migrations/run.ts';
-import { migratePlan } from '../../../migrations/plan.ts';
-import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
-import { jsonOrNull } from '../../../common/base/json.ts';
+import { readRunPlan } from './read-plan.ts';
 
 const writing = (path: string): string => `writing the run folder ${path}`;
 
@@ -227,17 +225,6 @@ const hasOtherRedactionVersion = (saved: RunPlan, { data }: RunPlan): boolean =>
 /** Returns a canonical form of a plan, without the version of the identifier check. */
 function comparable({ data: { masking: _masking, ...data }, ...plan }: RunPlan): string {
   return canonicalJson({ ...plan, data });
-}
-
-/** @throws Failure run-invalid. */
-export async function readRunPlan(path: string): Promise<RunPlan> {
-  const file = join(path, 'plan.json');
-  try {
-    const options = await readTextIfThere(join(path, 'options.json'));
-    return migratePlan(JSON.parse(await readFile(file, 'utf8')), jsonOrNull(options ?? '') ?? {});
-  } catch (error) {
-    throw failureFor('run-invalid', 'runPlanDamaged', { path }, { cause: asFailure(error, `reading ${file}`) });
-  }
 }
 
 /** Checks the plan against plan.json and returns the saved plan. Writes plan.json first if the run was stopped before it could. */

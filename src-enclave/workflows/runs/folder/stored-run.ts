@@ -31,7 +31,7 @@ import { sparseOf } from '../../../ml/recipe/recipe.ts';
 import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
-import { readRunPlan } from './run-folder.ts';
+import { readRunPlan } from './read-plan.ts';
 import { privateKeywords } from '../../../ml/training/head-first/description-start.ts';
 
 export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {

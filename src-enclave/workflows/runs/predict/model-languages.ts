@@ -10,7 +10,7 @@ import { orFail } from '../../../common/base/failure.ts';
 import { readStored } from '../../../common/base/read-if-exists.ts';
 import { failureMessage } from '../../../common/i18n/failure-messages.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
-import { folderAround } from '../provenance/read-lineage.ts';
+import { folderAround } from '../folder/folder-around.ts';
 
 export const languagesFileName = 'languages.json';
 
@@ -50,10 +50,27 @@ export async function readLanguages(model: string | null): Promise<readonly stri
   return orFail('adapter-invalid', damaged, () => storedSchema.parse(JSON.parse(json.toString('utf8'))).languages);
 }
 
-/** Returns a test for texts that are clearly in none of a model's languages. No text passes it if those are unknown. */
-export async function otherLanguageTest(languages: readonly string[]): Promise<(text: string) => boolean> {
-  if (languages.length === 0) return () => false;
-  // The detector is imported here because it takes time to load.
+/** Common English words that the other languages of hospitals' texts lack. A quotation in English has too few of them. */
+const englishWords = /\b(?:the|and|with|without|there|this|that|which|were|have|from|she|his)\b/gi;
+const minEnglishShare = 0.1;
+
+function isPlainlyEnglish(text: string): boolean {
+  const start = text.slice(0, 1000);
+  // Each word of another script, or character of a script without spaces, counts against English.
+  const words = start.match(/\p{Script=Latin}+|\p{L}/gu)?.length ?? 0;
+  return (start.match(englishWords)?.length ?? 0) >= minEnglishShare * words;
+}
+
+/**
+ * Returns a test for texts that are clearly in none of a model's languages. No text passes it if those are unknown.
+ * @param texts All texts that will be tested, if they are known. The detector is slow to load, and plain English does not need it.
+ */
+export async function otherLanguageTest(
+  languages: readonly string[],
+  texts?: readonly string[],
+): Promise<(text: string) => boolean> {
+  const isExpected = (text: string): boolean => languages.includes('en') && isPlainlyEnglish(text);
+  if (languages.length === 0 || texts?.every(isExpected)) return () => false;
   const { otherLanguageOf } = await import('../../../data/identifiers/language-detector.ts');
-  return (text) => otherLanguageOf(text, languages) !== null;
+  return (text) => !isExpected(text) && otherLanguageOf(text, languages) !== null;
 }

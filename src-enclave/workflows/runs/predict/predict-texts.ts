@@ -65,7 +65,10 @@ export async function readCases(model: Predictor, cases: readonly Case[]): Promi
   // The redaction module is imported lazily, because its lists of names and terms are slow to load.
   const masks = masking === null ? null : await import('../../../data/identifiers/default-redaction.ts');
   const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
-  const isOtherLanguage = await otherLanguageTest(model.languages);
+  const isOtherLanguage = await otherLanguageTest(
+    model.languages,
+    cases.map(({ text }) => text),
+  );
   const all: (Read | Unanswered)[] = [];
   for (const given of cases) {
     all.push(readCase(model, given, mask, isOtherLanguage));

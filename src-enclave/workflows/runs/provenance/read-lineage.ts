@@ -2,7 +2,7 @@
 // derived from the run's folder, and whatever that does not show is marked as unknown.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { asFailure } from '../../../common/base/failure.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
@@ -16,12 +16,12 @@ import { parentHashOf, withParents, type Lineage } from '../../../common/schemas
 import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
 import { testRunStudy } from '../../../common/schemas/results/test-run.ts';
 import { unrecordedLineage } from '../../../migrations/adapter.ts';
-import { linearFolder } from '../folder/run-adapter.ts';
 import { appFiles } from '../folder/run-folder.ts';
 import { runNameFile } from '../study-permit.ts';
 import { trainingOfRun } from './trainings.ts';
 import { foldedSchema, trainedTensors } from '../../../ml/model/adapters/folded-lora.ts';
 import { migratePlan } from '../../../migrations/plan.ts';
+import { folderAround } from '../folder/folder-around.ts';
 
 /** Returns null if the file is missing. An unreadable file is an error, because it may be the one that marks a test run. */
 function textIn(folder: string, name: string): string | null {
@@ -47,16 +47,6 @@ const optionsSchema = z.object({ run: z.string().optional(), data: text, study: 
 /** Returns the options of the run in a folder that its provenance depends on, or null if the folder holds no run. */
 export const storedRunOptions = (run: string): z.infer<typeof optionsSchema> | null =>
   optionsSchema.safeParse(jsonIn(run, 'options.json')).data ?? null;
-
-/** Returns the folder of the run or study that made an adapter, or the adapter's own folder if it lies somewhere else. */
-export function folderAround(adapter: string): string {
-  const folder = resolve(adapter);
-  if (!['adapter', 'SIMULATED-adapter', linearFolder].includes(basename(folder))) return folder;
-  const parent = dirname(folder);
-  // A virtual hospital keeps its copy in RUN/federation/HOSPITAL.
-  const run = dirname(dirname(parent));
-  return basename(dirname(parent)) === 'federation' && existsSync(join(run, 'plan.json')) ? run : parent;
-}
 
 /** Returns the hash by which plans, terms and certificates name an adapter. @throws Failure model-corrupt. */
 export function storedAdapterHash(adapter: string): string {

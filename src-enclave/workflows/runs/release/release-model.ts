@@ -12,7 +12,8 @@ import { guaranteeOf, type Lineage } from '../../../common/schemas/results/prove
 import { expectNoWordListConflict } from '../../../data/registry/close-releases.ts';
 import { languagesFileName } from '../predict/model-languages.ts';
 import { profileFileName } from '../predict/text-profile.ts';
-import { folderAround, readLineage } from '../provenance/read-lineage.ts';
+import { folderAround } from '../folder/folder-around.ts';
+import { readLineage } from '../provenance/read-lineage.ts';
 import { adapterFacts, listsWords, type AdapterFacts } from './adapter-facts.ts';
 import { modelCard, type CardContent } from './model-card.ts';
 import {
