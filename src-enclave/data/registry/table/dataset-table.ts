@@ -101,7 +101,7 @@ export class DatasetTable {
   /** The labels, in the order to which a row's `labels` refer. */
   readonly names: readonly string[];
   #cached: ReadonlyMap<number, PooledRow> | null = null;
-  #entries: (ReturnType<typeof readEntries> & { readonly changes: number | undefined }) | null = null;
+  #entries: (ReturnType<typeof readEntries> & { readonly changes: number }) | null = null;
 
   /** @param version Any version of the import to open, or null for the newest. @throws Failure dataset-missing, not-permitted. */
   constructor(data: HospitalData, dataset: string, nowMs: () => number, version: number | null = null) {
@@ -129,6 +129,13 @@ export class DatasetTable {
   /** Returns why texts, and values that quote them, may not be exported now. */
   textExportRefusal(): Failure | null {
     return refusalOfTextExport(lastOfImport(this.data, this.card), this.data, this.nowMs());
+  }
+
+  /** Returns a number that grows whenever this process writes to the database. */
+  changes(): number {
+    return (
+      this.data.vault.database.one('select total_changes() as count', [], z.object({ count: z.number() }))?.count ?? 0
+    );
   }
 
   model(): TableModel | null {
@@ -213,11 +220,7 @@ export class DatasetTable {
 
   /** Reads the database again only if this process has written to it. No other process writes IDs, labels or predictions meanwhile. */
   #currentEntries(): ReturnType<typeof readEntries> {
-    const changes = this.data.vault.database.one(
-      'select total_changes() as count',
-      [],
-      z.object({ count: z.number() }),
-    )?.count;
+    const changes = this.changes();
     if (this.#entries === null || this.#entries.changes !== changes)
       this.#entries = { ...readEntries(this.data, this.card), changes };
     return this.#entries;

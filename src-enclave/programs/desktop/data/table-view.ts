@@ -25,6 +25,7 @@ import { reasonsFor } from '../../../data/registry/table/row-reasons.ts';
 import { isExact } from '../../../data/registry/table/table-values.ts';
 import { draftOf, putDraft } from '../../../data/registry/table/value-drafts.ts';
 import { logOnVersion } from '../../../data/registry/dataset-log.ts';
+import { canonicalJson } from '../../../common/base/digest.ts';
 
 const excerptLength = 200;
 
@@ -36,6 +37,13 @@ function valuesOf({ source: _source, ...row }: JoinedRow) {
   return isBlind(row) ? { ...row, predicted: null } : row;
 }
 
+type Selected = {
+  readonly positions: readonly number[];
+  readonly selection: RowFilter;
+  readonly check: RandomCheck;
+  readonly counts: Pick<TablePage, 'total' | 'toReview' | 'hidden' | 'ofPatient' | 'sample'>;
+};
+
 export class TableView {
   readonly table: DatasetTable;
   readonly #shown = new Set<number>();
@@ -43,6 +51,8 @@ export class TableView {
   /** For each row, the functions that take back its corrections, with the latest last. */
   readonly #restorers = new Map<number, (() => Promise<void>)[]>();
   #check: RandomCheck | null = null;
+  /** Turning a page, or opening the table after its rows to review were counted, selects the same rows again. */
+  #latest: { readonly key: string; readonly selected: Selected } | null = null;
 
   constructor(table: DatasetTable) {
     this.table = table;
@@ -70,7 +80,7 @@ export class TableView {
 
   /** @throws As `page`. */
   async queue(filter: LabelFilter): Promise<number[]> {
-    return (await this.#select(filter)).positions;
+    return [...(await this.#select(filter)).positions];
   }
 
   /** Returns the `toReview` of a page, without showing any row. @throws Failure not-permitted, dataset-damaged. */
@@ -123,7 +133,13 @@ export class TableView {
     return restorers.pop() !== undefined;
   }
 
-  async #select(filter: LabelFilter) {
+  async #select(filter: LabelFilter): Promise<Selected> {
+    const key = canonicalJson([filter, this.table.changes()]);
+    if (this.#latest?.key !== key) this.#latest = { key, selected: await this.#filtered(filter) };
+    return this.#latest.selected;
+  }
+
+  async #filtered(filter: LabelFilter): Promise<Selected> {
     const check = (this.#check ??= await RandomCheck.of(this.table));
     const selection = new RowFilter(this.table, filter);
     const counts = { total: 0, toReview: 0, hidden: 0, ofPatient: 0, sample: { open: 0, checked: 0, right: 0 } };
