@@ -19,8 +19,7 @@ export function digestOfSources(root) {
     .filter(({ name }) => name.endsWith('.ts'))
     .map(({ parentPath, name }) => `${parentPath.slice(root.length).replaceAll('\\', '/')}/${name}`);
   const hash = createHash('sha256');
-  for (const path of ['/package.json', ...sources].sort())
-    hash.update(`${path}\0${readFileSync(root + path, 'utf8')}\0`);
+  for (const path of ['/package.json', ...sources].sort()) hash.update(`\0${path}\0`).update(readFileSync(root + path));
   return hash.digest('hex');
 }
 

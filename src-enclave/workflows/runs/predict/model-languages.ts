@@ -51,7 +51,8 @@ export async function readLanguages(model: string | null): Promise<readonly stri
 }
 
 /** Common English words that the other languages of hospitals' texts lack. A quotation in English has too few of them. */
-const englishWords = /\b(?:the|and|with|without|there|this|that|which|were|have|from|she|his)\b/gi;
+const englishWords =
+  /\b(?:the|and|with|without|there|this|that|which|were|have|from|she|his|than|has|been|not|after)\b/gi;
 const minEnglishShare = 0.1;
 
 function isPlainlyEnglish(text: string): boolean {
