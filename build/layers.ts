@@ -79,7 +79,7 @@ export const openersOf: Readonly<Record<string, readonly string[]>> = {
   'passphrase.ts': ['programs/cli/open-hospital.ts'],
   'patient-hashes.ts': ['data/registry/find-people.ts', 'data/registry/key-spellings.ts'],
   'plan.ts': [
-    'workflows/runs/folder/run-folder.ts',
+    'workflows/runs/folder/read-plan.ts',
     'workflows/runs/provenance/read-lineage.ts',
     'migrations/run-events.ts',
   ],

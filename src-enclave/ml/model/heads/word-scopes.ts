@@ -38,8 +38,8 @@ const scopedWordsOf = remembering((sentence): readonly (readonly [word: string, 
     .join(' ')
     .split(newClause)
     // Splitting also returns the pattern's two groups, of which one is undefined.
-    .flatMap((clause) => [...` ${clause} `.split(scopes).entries()])
-    .flatMap(([place, piece = '']) => (piece.match(/[^ ]+/g) ?? []).map((word) => [word, place % scopeCount] as const)),
+    .flatMap((clause): readonly (readonly [number, string | undefined])[] => [...` ${clause} `.split(scopes).entries()])
+    .flatMap(([place, piece]) => (piece?.match(/[^ ]+/g) ?? []).map((word) => [word, place % scopeCount] as const)),
 );
 
 /** Returns three lists of words: the affirmed ones, the denied or hypothetical ones, and those about a relative. */
