@@ -258,7 +258,10 @@ it('starts with a match of the description, and neither lists, highlights nor re
     await sitting(labellingAnswers()),
   ];
   expect(shown[0]).toBe(train[0]);
-  const passages = train.map(({ first, highlight }) => highlight && first.slice(highlight.start, highlight.end));
+  const matching = train.filter(({ first }) => hasDelirium(first));
+  // Matches alternate with the closest texts on the other side of the threshold.
+  expect(matching).toEqual(train.filter((_, at) => at % 2 === 0));
+  const passages = matching.map(({ first, highlight }) => highlight && first.slice(highlight.start, highlight.end));
   for (const passage of passages) expect(passage).toMatch(/^Admitted [^.]*confused[^.]*\.$/);
   expect(test).toHaveLength(3);
   expect(test).toEqual(plain.test);
