@@ -40,11 +40,9 @@ export function formatMoment(iso: string, language = 'en'): string {
   return Number.isNaN(milliseconds) ? iso : `${createFormat(language, 'UTC').dateTime(milliseconds)} UTC`;
 }
 
-const graphemes = new Intl.Segmenter('en');
-
 /** Truncates a name for a chart, where it cannot wrap. */
 export function shorten(text: string, maxCharacters: number): string {
-  const characters = Array.from(graphemes.segment(text), (part) => part.segment);
+  const characters = Array.from(new Intl.Segmenter('en').segment(text), (part) => part.segment);
   return characters.length > maxCharacters ? `${characters.slice(0, maxCharacters - 1).join('')}…` : text;
 }
 

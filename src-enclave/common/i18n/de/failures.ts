@@ -21,25 +21,26 @@ import { sourceFailures } from './source-failures.ts';
 import { storageFailures } from './storage-failures.ts';
 import { tfjsFailures } from './tfjs-failures.ts';
 import { trainingFailures } from './training-failures.ts';
+import { mergedSections } from '../merged-sections.ts';
 
-export const failures: Translation<typeof english> = {
-  ...sourceFailures,
-  ...consentReadingFailures,
-  ...rowFailures,
-  ...plainFileFailures,
-  ...registryFailures,
-  ...reviewFailures,
-  ...runFailures,
-  ...acceleratorFailures,
-  ...backupFailures,
-  ...tfjsFailures,
-  ...adapterFailures,
-  ...trainingFailures,
-  ...hubFailures,
-  ...storageFailures,
-  ...hospitalFailures,
-  ...officeFailures,
-  ...sumFailures,
-  ...consortiumFailures,
-  ...sharedFailures,
-};
+export const failures: Translation<typeof english> = mergedSections(
+  sourceFailures,
+  consentReadingFailures,
+  rowFailures,
+  plainFileFailures,
+  registryFailures,
+  reviewFailures,
+  runFailures,
+  acceleratorFailures,
+  backupFailures,
+  tfjsFailures,
+  adapterFailures,
+  trainingFailures,
+  hubFailures,
+  storageFailures,
+  hospitalFailures,
+  officeFailures,
+  sumFailures,
+  consortiumFailures,
+  sharedFailures,
+);

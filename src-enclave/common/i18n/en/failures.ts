@@ -19,25 +19,26 @@ import { sourceFailures } from './source-failures.ts';
 import { storageFailures } from './storage-failures.ts';
 import { tfjsFailures } from './tfjs-failures.ts';
 import { trainingFailures } from './training-failures.ts';
+import { mergedSections } from '../merged-sections.ts';
 
-export const failures = {
-  ...sourceFailures,
-  ...consentReadingFailures,
-  ...rowFailures,
-  ...plainFileFailures,
-  ...registryFailures,
-  ...reviewFailures,
-  ...runFailures,
-  ...acceleratorFailures,
-  ...backupFailures,
-  ...tfjsFailures,
-  ...adapterFailures,
-  ...trainingFailures,
-  ...hubFailures,
-  ...storageFailures,
-  ...hospitalFailures,
-  ...officeFailures,
-  ...sumFailures,
-  ...consortiumFailures,
-  ...sharedFailures,
-};
+export const failures = mergedSections(
+  sourceFailures,
+  consentReadingFailures,
+  rowFailures,
+  plainFileFailures,
+  registryFailures,
+  reviewFailures,
+  runFailures,
+  acceleratorFailures,
+  backupFailures,
+  tfjsFailures,
+  adapterFailures,
+  trainingFailures,
+  hubFailures,
+  storageFailures,
+  hospitalFailures,
+  officeFailures,
+  sumFailures,
+  consortiumFailures,
+  sharedFailures,
+);
