@@ -19,7 +19,7 @@ if not tokenizers.__version__.startswith("0."):
     raise ImportError(f'This script does not support tokenizers {tokenizers.__version__}. Run: pip install "tokenizers<1"')
 
 Ids = list[int]
-TEXTS_AT_ONCE, TOKENS_AT_ONCE, REMEMBERED_WINDOWS = 128, 512, 2**15
+TEXTS_AT_ONCE, TOKENS_AT_ONCE, REMEMBERED_WINDOWS = 128, 512, 2**13
 # The places to split a text, in order of preference: after a sentence, after a line, after a word.
 BOUNDARIES = [r"(?<=[.!?])(?=\s)|(?<=[。！？])|(?<=\S)(?=[^\S\n]*\n[^\S\n]*\n)", r"(?=\n)", r"(?<=\S)(?=\s)"]
 

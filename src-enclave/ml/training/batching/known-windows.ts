@@ -9,8 +9,8 @@ import { joined, overWindows, type ComputeWindows } from './window-steps.ts';
 import { windowsOf } from './windows.ts';
 import { bytesOf } from '../../model/weights/float-buffer.ts';
 
-/** The limits of one memory: about 10 MB for the entries themselves, and 32 MB for their values. */
-const maxWindows = 2 ** 15;
+/** The limits of one memory. A few thousand statements make up nearly all repeats, and the values take at most 32 MB. */
+const maxWindows = 2 ** 13;
 const maxValues = 2 ** 23;
 
 const keyOf = ({ ids, typeIds }: EncodedText): string =>
