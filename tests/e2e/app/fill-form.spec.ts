@@ -122,7 +122,11 @@ test(
       await see(app, 'Letter 1 of 39');
       await expect(app.page.getByLabel(/^Age/)).toHaveValue('about 7');
 
-      for (let next = 2; next <= 17; next++) await fillForm(app, next);
+      for (let next = 2; next <= 17; next++) {
+        await fillForm(app, next);
+        // The test fills forms faster than a person, and faster than the model learns from them.
+        await app.api.models.formsLearned();
+      }
       const position = await skipTestForms(app, 17);
       await see(app, /\d+ of \d+ were right on filled forms/);
       await expect(app.page.getByLabel(/^Age/)).toHaveValue(/^\d\d$/);
@@ -157,6 +161,24 @@ for (const button of ['Finish', 'Start test run'])
         .toMatchObject([{ card: { reviewed: { forms: 1 } } }]);
     });
   });
+
+test('a form can be filled while the model learns, which the page says', async () => {
+  test.skip(isElectron, 'Only the browser shell sends its calls over HTTP, where they can be held back.');
+  await withApp(async (app) => {
+    const { page } = app;
+    const held: Route[] = [];
+    await page.route('**/call/models.formsLearned', (route) => void held.push(route), { times: 1 });
+    await startSample(app);
+    const learning = page.getByRole('progressbar', { name: 'Learning from your latest forms' });
+    await expect(learning).toBeVisible();
+    await page.getByLabel(/^Age/).fill('70');
+    await press(app, 'Save and next');
+    await see(app, 'Letter 2 of');
+    await expect(learning).toBeVisible();
+    await held[0]?.continue();
+    await expect(learning).toHaveCount(0);
+  });
+});
 
 test('a slow review hides a redacted name and shows that it is at work, and a late Finish changes no page', async () => {
   test.skip(isElectron, 'Only the browser shell sends its calls over HTTP, where they can be held back.');
