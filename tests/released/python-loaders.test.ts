@@ -7,17 +7,13 @@ import { parse } from 'csv-parse/sync';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { cliHere } from '../support/cli-here.ts';
+import { loaderEnvironment as env, manualLoader } from '../support/manual-python.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const root = join(import.meta.dirname, '../..');
 const python = process.env['CLOISTER_PYTHON'];
 const released = (commit: string): string =>
   readFileSync(join(root, `tests/fixtures/released/loaders/${commit}.py`), 'utf8');
-const today = [
-  ...readFileSync(join(root, 'docs/reference/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs),
-]
-  .flatMap(([, code = '']) => (code.includes('def ') ? code : []))
-  .join('\n');
 
 const program = `
 import json, sys
@@ -69,9 +65,8 @@ it.runIf(python).each([
     .parse(parse(readFileSync(join(folder, 'said.csv')), { columns: true, bom: true }));
   const expected = said.map((row) => expect.closeTo(row['p(yes)'], 3));
 
-  const loaders = [today, ...['3caf324', 'dbc6a2d', 'fee0670', '6ebedaf'].map(released)];
+  const loaders = [manualLoader, ...['3caf324', 'dbc6a2d', 'fee0670', '6ebedaf'].map(released)];
   const given = { loaders, texts, base: join(root, 'assets/models/minilm-med'), folder: join(folder, 'run/adapter') };
-  const env = { ...process.env, PYTHONPATH: join(root, 'assets/export'), PYTHONDONTWRITEBYTECODE: '1' };
   const printed = execFileSync(python ?? '', ['-c', program], { input: JSON.stringify(given), encoding: 'utf8', env });
   // The oldest loader knows neither word features nor calibration, and returns the labels of the adapter alone.
   const someLabels = expect.any(Array);

@@ -19,6 +19,7 @@ import { decide, fitDecision } from '../../../src-enclave/ml/tasks/single-label/
 import { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
 import { fittedWordHead, labelledText } from '../../support/word-models.ts';
 import { longLetters } from '../../support/long-letters.ts';
+import { blockDefining } from '../../support/manual-python.ts';
 import { training } from '../../support/model-cards.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { encodeExamples } from '../../../src-enclave/ml/tasks/index.ts';
@@ -32,14 +33,10 @@ const root = join(import.meta.dirname, '../../..');
 const base = join(root, 'assets/models/minilm-med');
 const withPeft = process.env['CLOISTER_PYTHON'];
 const hasPython = spawnSync('python3', ['--version']).status === 0;
-const blocks = [
-  ...readFileSync(join(root, 'docs/reference/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs),
-];
-const block = (defined: string): string => blocks.find(([all]) => all.includes(`def ${defined}(`))?.[1] ?? '';
 
 function python(program: string, defined: readonly string[], input: unknown, expression: string): unknown {
   const code = [
-    ...defined.map(block),
+    ...defined.map(blockDefining),
     'import json, sys',
     'given = json.load(sys.stdin.buffer)',
     `print(json.dumps(${expression}))`,
@@ -64,7 +61,7 @@ function opened() {
 
 it('matches the Python code of the Flower integration', () => {
   expect(readFileSync(join(root, 'integrations/flower/cloister_flower/windows.py'), 'utf8')).toContain(
-    block('windows'),
+    blockDefining('windows'),
   );
 });
 
