@@ -35,7 +35,7 @@ import {
   type ComputeWindows,
   type WindowModel,
 } from './batching/window-steps.ts';
-import { KnownWindows, overDistinctWindows } from './batching/known-windows.ts';
+import { keyOf, KnownWindows, overDistinctWindows } from './batching/known-windows.ts';
 
 type Prediction = {
   /** Shape [texts, classes], possibly followed by padding rows. Empty for generative models. */
@@ -252,6 +252,7 @@ export class ModelSession {
     return {
       classes,
       logits: (texts) => this.#ofWindows(texts, 'logits', parameters, signal),
+      identityOf: this.states === null ? keyOf : (window) => window,
       gradients: async (windows, slopes) => {
         const batch = batchInputs(windows, this.shape(windowsAtOnce), 1);
         const filled = new Float32Array(batch.bucket.batch * classes);

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { classTarget } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
-import { KnownWindows, overDistinctWindows } from '../../../src-enclave/ml/training/batching/known-windows.ts';
+import { keyOf, KnownWindows, overDistinctWindows } from '../../../src-enclave/ml/training/batching/known-windows.ts';
+import { addWindowGradients } from '../../../src-enclave/ml/training/batching/window-steps.ts';
 import { meanHead, someParameters, tinySession } from './tiny-models.ts';
 
 function textOf(...windows: readonly (readonly number[])[]): EncodedText {
@@ -25,7 +26,17 @@ describe('overDistinctWindows', () => {
     const { computed, compute } = recordingModel();
     const results = await overDistinctWindows([textOf([1, 23], [12, 3], [1, 23]), textOf([12, 3], [7])], compute);
     expect(results).toEqual([Float32Array.of(1, 12, 1), Float32Array.of(12, 7)]);
-    expect(computed).toEqual([[1, 23], [12, 3], [7]]);
+    expect(computed).toEqual([[7], [1, 23], [12, 3]]);
+  });
+
+  it('gives the batches of one padded length nearly the same size', async () => {
+    const windows = Array.from({ length: 100 }, (_, at) => Array.from({ length: 4 + Math.floor(at / 4) }, () => at));
+    const sizes: (readonly number[])[] = [];
+    await overDistinctWindows([textOf(...windows)], async (batch) => {
+      sizes.push([batch.length, batch.flatMap(({ ids }) => Array.from(ids)).length]);
+      return batch.map(() => Float32Array.of(0));
+    });
+    expect(sizes).toEqual(Array.from({ length: 4 }, () => [25, 400]));
   });
 
   it('tells windows apart that differ only in where the second text of a pair starts', async () => {
@@ -66,4 +77,35 @@ it('a session gives the same bits for remembered and computed windows, and follo
   expect(await logits()).toEqual(remembered);
   parameters.set(someParameters(session.definition, 2));
   expect(await logits()).not.toEqual(remembered);
+});
+
+it('a step differentiates a repeated window once, and gets the gradient of all its places', async () => {
+  const texts = [textOf([5, 6], [7]), textOf([5, 6], [8], [5, 6])];
+  const step = async (identityOf: (window: EncodedText) => unknown) => {
+    const [gradient, differentiated] = [new Float32Array(9), [] as number[]];
+    const model = {
+      classes: 2,
+      identityOf,
+      logits: async () => [new Float32Array(4), new Float32Array(6)],
+      // Each first id has a parameter of its own, which is the second label's logit.
+      gradients: async (batch: readonly EncodedText[], slopes: Float32Array) => {
+        const own = new Float32Array(gradient.length);
+        for (const [row, { ids }] of batch.entries()) {
+          const id = ids[0] ?? 0;
+          differentiated.push(id);
+          own[id] = (own[id] ?? 0) + (slopes[2 * row + 1] ?? 0);
+        }
+        return own;
+      },
+    };
+    await addWindowGradients(model, texts, { weight: 1 }, gradient);
+    return { gradient: [...gradient], differentiated: differentiated.toSorted((a, b) => a - b) };
+  };
+  const [once, each] = [await step(keyOf), await step((window) => window)];
+  expect([once.differentiated, each.differentiated]).toEqual([
+    [5, 7, 8],
+    [5, 5, 5, 7, 8],
+  ]);
+  expect(once.gradient).toEqual(each.gradient.map((value) => expect.closeTo(value, 6)));
+  expect(once.gradient[5]).toBeCloseTo(-(1 / 4 + 1 / 3), 6);
 });

@@ -13,7 +13,7 @@ import { bytesOf } from '../../model/weights/float-buffer.ts';
 const maxWindows = 2 ** 13;
 const maxValues = 2 ** 23;
 
-const keyOf = ({ ids, typeIds }: EncodedText): string =>
+export const keyOf = ({ ids, typeIds }: EncodedText): string =>
   hash('sha256', `${Array.from(ids).join()} ${Array.from(typeIds).join('')}`, 'base64');
 
 /**

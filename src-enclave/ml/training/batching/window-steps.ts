@@ -16,13 +16,16 @@ export const windowsAtOnce = 32;
  */
 const negligible = { ofWholeTexts: 0.05, ofKeyPassages: 0.1 };
 
-/** Batches windows of the same padded length, so that a window's result does not depend on which other windows are requested. */
+/**
+ * Batches windows of the same padded length, so that a window's result does not depend on which other windows are requested. They are dealt
+ * by length, which gives the batches nearly the same number of tokens, so that one compiled program serves them all.
+ */
 function windowBatches(windows: readonly EncodedText[]): readonly (readonly EncodedText[])[] {
-  return [...Map.groupBy(windows, ({ ids }) => gridLength(ids.length)).values()].flatMap((alike) =>
-    Array.from({ length: Math.ceil(alike.length / windowsAtOnce) }, (_, batch) =>
-      alike.slice(batch * windowsAtOnce, (batch + 1) * windowsAtOnce),
-    ),
-  );
+  const sorted = windows.toSorted((a, b) => a.ids.length - b.ids.length);
+  return [...Map.groupBy(sorted, ({ ids }) => gridLength(ids.length)).values()].flatMap((alike) => {
+    const batches = Math.ceil(alike.length / windowsAtOnce);
+    return [...Map.groupBy(alike, (_, at) => at % batches).values()];
+  });
 }
 
 /** Returns one result for each window of a batch. */
@@ -78,11 +81,13 @@ export type WindowModel = {
   readonly classes: number;
   /** Returns each text's logits, with the shape [windows, classes]. */
   readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float32Array[]>;
+  /** Returns a value that is the same for windows that the model cannot tell apart. */
+  readonly identityOf: (window: EncodedText) => unknown;
   /** Returns the parameter gradient of the sum of a batch's logits, weighted by `slopes` [windows, classes]. */
   readonly gradients: (batch: readonly EncodedText[], slopes: Float32Array) => Promise<Float32Array>;
 };
 
-export function addScaled(sum: Float32Array, values: Float32Array, factor = 1): void {
+export function addScaled(sum: Float32Array, values: ArrayLike<number>, factor = 1): void {
   for (let at = 0; at < sum.length; at++) sum[at] = (sum[at] ?? 0) + factor * (values[at] ?? 0);
 }
 
@@ -112,7 +117,12 @@ export async function addWindowGradients(
     (texts.some(({ headNorms }) => headNorms) ? negligible.ofKeyPassages : negligible.ofWholeTexts) *
     sloped.reduce((all, { size }) => all + size, 0);
   const counted = sloped.toSorted((a, b) => a.size - b.size).filter(({ size }) => !((spare -= size) >= 0));
-  const slopesOf = new Map(counted.map(({ window, slopes }) => [window, Float32Array.from(slopes)]));
+  const slopesOf = new Map<EncodedText, Float32Array>();
+  for (const repeats of Map.groupBy(counted, ({ window }) => model.identityOf(window)).values()) {
+    const total = new Float32Array(classes);
+    for (const { slopes } of repeats) addScaled(total, slopes);
+    slopesOf.set(expectDefined(repeats[0], 'window').window, total);
+  }
   for (const batch of windowBatches([...slopesOf.keys()])) {
     const slopes = joined(batch.map((window) => expectDefined(slopesOf.get(window), 'slopes')));
     addScaled(sum, await model.gradients(batch, slopes));
