@@ -79,7 +79,7 @@ try {
     print(`added ${added.toFixed(2)} s, alone ${alone.toFixed(2)} s, ratio ${(added / alone).toFixed(2)}`);
   }
   // Each list excludes one patient in twenty.
-  applyList('consent opt-out', (line) => 20 * line + 7);
+  applyList('consent opt-out --id-kind large-ids', (line) => 20 * line + 7);
   applyList('consent keep --dataset large', (line) => line + Math.floor(line / 19));
   const data = await openStewardData(env.CLOISTER_HOME);
   const { card } = data.datasets.version('large', null);

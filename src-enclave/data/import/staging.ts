@@ -4,7 +4,7 @@
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
-import { parseJsonBytes } from '../../common/base/json.ts';
+import { jsonLinesOf } from '../../common/base/json.ts';
 import { redcapPlaceSchema } from '../../common/schemas/datasets/redcap-keys.ts';
 import { createSealed, readSealed, type SealedWriter } from '../../security/storage/sealed-stream.ts';
 import { identifierClasses, type Finding } from '../identifiers/identifier-class.ts';
@@ -109,21 +109,6 @@ export class SealedLines {
  * @throws Failure dataset-damaged, dataset-missing.
  */
 export async function* readStaging(path: string, key: Uint8Array): AsyncGenerator<StagedRow, void, undefined> {
-  for await (const line of linesOf(readSealed(path, key))) yield stagedRowSchema.parse(parseJsonBytes(line));
-}
-
-/** Splits a stream of byte chunks into lines, without their line feeds. */
-export async function* linesOf(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer, void, undefined> {
-  let rest: Buffer[] = [];
-  for await (const piece of pieces) {
-    let start = 0;
-    for (let end = piece.indexOf(0x0a); end !== -1; end = piece.indexOf(0x0a, start)) {
-      rest.push(Buffer.from(piece.subarray(start, end)));
-      yield rest.length === 1 && rest[0] !== undefined ? rest[0] : Buffer.concat(rest);
-      rest = [];
-      start = end + 1;
-    }
-    if (start < piece.length) rest.push(Buffer.from(piece.subarray(start)));
-  }
-  if (rest.length > 0) yield Buffer.concat(rest);
+  for await (const lines of jsonLinesOf(readSealed(path, key)))
+    for (const line of lines) yield stagedRowSchema.parse(line);
 }

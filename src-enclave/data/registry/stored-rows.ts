@@ -3,9 +3,8 @@
 import { createHash } from 'node:crypto';
 import { failureFor, failureWith } from '../../common/i18n/failure-messages.ts';
 import { sentence } from '../../common/i18n/message.ts';
-import { parseJsonBytes } from '../../common/base/json.ts';
+import { jsonLinesOf } from '../../common/base/json.ts';
 import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
-import { linesOf } from '../import/staging.ts';
 import { PlausibilityCheck } from '../rows/plausibility.ts';
 import { exampleStore, type Example, type TaskDataset } from '../rows/task-data.ts';
 import {
@@ -51,7 +50,7 @@ export async function* rowsOfContent(
       yield piece;
     }
   };
-  for await (const line of linesOf(hashed())) yield datasetRowSchema.parse(parseJsonBytes(line));
+  for await (const lines of jsonLinesOf(hashed())) for (const line of lines) yield datasetRowSchema.parse(line);
   if (hash.digest('hex') !== card.contentSha256) throw failureFor('dataset-damaged', 'datasetDamaged');
 }
 

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import type { TableExportFormat } from '../../../src-enclave/common/schemas/datasets/dataset-table.ts';
 import type { ImportAnswer } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
@@ -11,6 +11,7 @@ import { noLabelFilter } from '../../../src-enclave/common/schemas/datasets/labe
 import type { Task } from '../../../src-enclave/common/schemas/tasks/index.ts';
 import { saveForm } from '../../../src-enclave/data/registry/reviewed-forms.ts';
 import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
+import { TableView } from '../../../src-enclave/programs/desktop/data/table-view.ts';
 import { predictTable } from '../../../src-enclave/workflows/runs/table/predict-table.ts';
 import type { Guess, RowPredictor } from '../../../src-enclave/workflows/runs/table/row-predictor.ts';
 import { clinicAnswers, writeClinicLetters } from '../../support/clinic-table.ts';
@@ -76,6 +77,20 @@ it('counts the rows that need a review as the table does, without logging them a
   expect(await newestEntry()).toEqual(before);
   expect(count).toBeGreaterThan(0);
   expect(await labels.page({ dataset, filter: noLabelFilter, page: 0 })).toMatchObject({ toReview: count });
+});
+
+it('reads the rows once if a table is opened while it is counted, and again after a withdrawal', async () => {
+  const { data, labels, service, withdraw } = await opened();
+  const { toReview } = service.handlers.datasets;
+  const firstPage = async () => await labels.page({ dataset, filter: noLabelFilter, page: 0 });
+  // This spy holds on to the counted table, so that no garbage collection can decide the test.
+  vi.spyOn(TableView.prototype, 'countToReview');
+  const rows = vi.spyOn(data.datasets, 'rows');
+  const [, { total }] = await Promise.all([toReview({ dataset }), firstPage()]);
+  expect(rows).toHaveBeenCalledOnce();
+  await toReview({ dataset });
+  await withdraw('p0');
+  expect((await firstPage()).total).toBe(total - 2);
 });
 
 it('exports a value that was corrected from 23 to 11 with its record ID, also after a withdrawal', async () => {

@@ -100,7 +100,7 @@ export class DatasetTable {
   readonly #revision: string;
   /** The labels, in the order to which a row's `labels` refer. */
   readonly names: readonly string[];
-  #cached: ReadonlyMap<number, PooledRow> | null = null;
+  #loaded: Promise<ReadonlyMap<number, PooledRow>> | null = null;
   #entries: (ReturnType<typeof readEntries> & { readonly changes: number }) | null = null;
 
   /** @param version Any version of the import to open, or null for the newest. @throws Failure dataset-missing, not-permitted. */
@@ -157,8 +157,14 @@ export class DatasetTable {
   /** Yields the rows in the order of the file, or `only` those at some positions. @throws Failure dataset-damaged. */
   async *rows(only?: ReadonlySet<number>): AsyncGenerator<JoinedRow, void, undefined> {
     const entries = this.#currentEntries();
-    for await (const source of this.#cached?.values() ?? this.#read())
-      if (only?.has(source.row) ?? true) yield this.#join(source, entries);
+    for await (const source of await this.sources(only)) yield this.#join(source, entries);
+  }
+
+  /** Works like `rows`, but returns only what is stored of each. */
+  async sources(only?: ReadonlySet<number>): Promise<Iterable<PooledRow> | AsyncIterable<PooledRow>> {
+    if (this.card.contentBytes > maxCachedBytes) return this.#read(only);
+    const all = await (this.#loaded ??= this.#load());
+    return only ? [...only].toSorted((a, b) => a - b).flatMap((row) => all.get(row) ?? []) : all.values();
   }
 
   /** Returns one row without reading the values of the others. @throws As `get`. */
@@ -168,16 +174,8 @@ export class DatasetTable {
 
   /** @throws Failure option-invalid, dataset-damaged. */
   async get(row: number): Promise<PooledRow> {
-    const cached = this.#cached?.get(row);
-    if (cached !== undefined) return cached;
-    // A table that fits into memory is read to its end, so that the next row is found at once.
-    let found: PooledRow | undefined;
-    for await (const one of this.#cached === null ? this.#read() : []) {
-      if (one.row === row) found = one;
-      if (found !== undefined && this.card.contentBytes > maxCachedBytes) break;
-    }
-    if (found === undefined) throw failureFor('option-invalid', 'rowGone');
-    return found;
+    for await (const found of await this.sources(new Set([row]))) return found;
+    throw failureFor('option-invalid', 'rowGone');
   }
 
   #join(source: PooledRow, entries: ReturnType<typeof readEntries>): JoinedRow {
@@ -208,14 +206,20 @@ export class DatasetTable {
     return Object.assign(joined, { status: statusOf(card, joined, entries.overruled.has(row)) });
   }
 
-  async *#read(): AsyncGenerator<PooledRow, void, undefined> {
+  async *#read(only?: ReadonlySet<number>): AsyncGenerator<PooledRow, void, undefined> {
     await expectWithdrawalsApply(this.data, this.card);
-    const all = this.card.contentBytes <= maxCachedBytes ? new Map<number, PooledRow>() : null;
-    for await (const stored of this.data.datasets.rows(this.card)) {
-      all?.set(stored.row, stored);
-      yield stored;
+    for await (const stored of this.data.datasets.rows(this.card)) if (only?.has(stored.row) ?? true) yield stored;
+  }
+
+  async #load(): Promise<ReadonlyMap<number, PooledRow>> {
+    const all = new Map<number, PooledRow>();
+    try {
+      for await (const stored of this.#read()) all.set(stored.row, stored);
+    } catch (error) {
+      this.#loaded = null;
+      throw error;
     }
-    this.#cached = all;
+    return all;
   }
 
   /** Reads the database again only if this process has written to it. No other process writes IDs, labels or predictions meanwhile. */

@@ -20,9 +20,9 @@ export class RandomCheck {
     if (card.addition === undefined) return new RandomCheck(new Set());
     const isUnseen = await unseenBy(data, [data.datasets.version(card.dataset, null).card]);
     const rows: { readonly row: number; readonly lot: number }[] = [];
-    for await (const { row, part, source } of table.rows())
-      if (part === 'test' && source.addedIn !== undefined && isUnseen(source))
-        rows.push({ row, lot: source.addedIn + textMark(source) / 2 ** 52 });
+    for await (const source of await table.sources())
+      if (source.part === 'test' && source.addedIn !== undefined && isUnseen(source))
+        rows.push({ row: source.row, lot: source.addedIn + textMark(source) / 2 ** 52 });
     const latest = rows.sort((a, b) => b.lot - a.lot).slice(0, sampleSize);
     return new RandomCheck(new Set(latest.map(({ row }) => row)));
   }

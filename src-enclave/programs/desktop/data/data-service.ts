@@ -49,8 +49,6 @@ import { signOffHandlers } from './sign-off.ts';
 import { withdrawalHandlers } from './withdrawals.ts';
 import { restoreAfterImport } from '../../../data/registry/versions/restore-values.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
-import { DatasetTable } from '../../../data/registry/table/dataset-table.ts';
-import { TableView } from './table-view.ts';
 import { describeModels } from './dataset-models.ts';
 
 type DataServiceOptions = {
@@ -141,8 +139,6 @@ export function createDataService(options: DataServiceOptions): DataService {
   const ledger = dataFolders(dataRoot).ledger;
   // Form saves are queued, so that the latest edit is written last.
   const formsInTurn = createSerialQueue();
-  // Datasets are counted one after the other, so that the rows of only one are in memory.
-  const countsInTurn = createSerialQueue();
   return {
     vault,
     end,
@@ -213,10 +209,7 @@ export function createDataService(options: DataServiceOptions): DataService {
           const examples = await data.datasets.someRows(card, maxMeasuredTexts);
           return await measureLengths({ task: card.task, examples }, model);
         },
-        toReview: async ({ dataset }) =>
-          await countsInTurn(
-            async () => await new TableView(new DatasetTable(vault.expectOpen(), dataset, nowMs)).countToReview(),
-          ),
+        toReview: async ({ dataset }) => await reviews.countToReview(dataset),
         privacy: async ({ dataset }) => await accountOf(vault.expectOpen(), dataset),
         limitPrivacy: async ({ dataset, epsilon }) => {
           await setPrivacyBudget(vault.expectOpen().log, dataset, { epsilon, delta: fallbackDelta });

@@ -59,6 +59,10 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
   let session: LabellingSession | null = null;
   let review: LabelReview | null = null;
   let view: TableView | null = null;
+  /** The home page counts a table just before it is opened. It is held weakly, so that its texts do not stay in memory for that. */
+  let counted: WeakRef<TableView> | null = null;
+  // Datasets are counted one after the other, so that the rows of only one are in memory.
+  const countsInTurn = createSerialQueue();
   const endSession = async (): Promise<void> => {
     const ending = session;
     session = null;
@@ -72,7 +76,7 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
   };
   const endLabelling = async (): Promise<void> => await inLabellingTurn(endSession);
   const endReviewing = async (): Promise<void> => {
-    view = null;
+    view = counted = null;
     await endReview();
   };
   const changes = createDatasetChanges({ ...options, vault, detectors, inTurn, endLabelling, endReviewing, onChanged });
@@ -102,13 +106,25 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
       await act(await sessionFor(dataset, row));
       return (await sessionFor(dataset)).view();
     });
+  const newView = (dataset: string, version: number | null): TableView =>
+    new TableView(new DatasetTable(vault.expectOpen(), dataset, options.nowMs, version));
   const viewOf = async (dataset: string, version: number | null = null): Promise<TableView> =>
     await orEnd(endReviewing, async () => {
-      if (view?.table.card.dataset !== dataset || view.table.version !== version || !view.table.isCurrent()) {
-        if (await finishRedactions(vault.expectOpen(), dataset, options.nowMs())) onChanged();
-        view = new TableView(new DatasetTable(vault.expectOpen(), dataset, options.nowMs, version));
+      if (view?.shows(dataset, version)) return view;
+      if (await finishRedactions(vault.expectOpen(), dataset, options.nowMs())) {
+        counted = null;
+        onChanged();
       }
+      const known = counted?.deref();
+      counted = null;
+      view = known?.shows(dataset, version) ? known : newView(dataset, version);
       return view;
+    });
+  const countToReview = async (dataset: string): Promise<number> =>
+    await countsInTurn(async () => {
+      const fresh = newView(dataset, null);
+      counted = new WeakRef(fresh);
+      return await fresh.countToReview();
     });
   const viewing = async <Result>(
     { dataset, version }: Pick<LabelExport, 'dataset' | 'version'>,
@@ -207,5 +223,5 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
     },
   };
   const end = async (): Promise<void> => void (await Promise.all([endLabelling(), inTurn(endReviewing)]));
-  return { handlers: { labelling, labels: reviewHandlers }, end };
+  return { handlers: { labelling, labels: reviewHandlers }, countToReview, end };
 }

@@ -52,10 +52,16 @@ export class TableView {
   readonly #restorers = new Map<number, (() => Promise<void>)[]>();
   #check: RandomCheck | null = null;
   /** Turning a page, or opening the table after its rows to review were counted, selects the same rows again. */
-  #latest: { readonly key: string; readonly selected: Selected } | null = null;
+  #latest: { readonly key: string; readonly selected: Promise<Selected> } | null = null;
 
   constructor(table: DatasetTable) {
     this.table = table;
+  }
+
+  /** @throws Failure not-permitted if the permission has ended. */
+  shows(dataset: string, version: number | null): boolean {
+    const { table } = this;
+    return table.card.dataset === dataset && table.version === version && table.isCurrent();
   }
 
   /** @throws Failure not-permitted, dataset-damaged, disk-full. */
@@ -135,8 +141,11 @@ export class TableView {
 
   async #select(filter: LabelFilter): Promise<Selected> {
     const key = canonicalJson([filter, this.table.changes()]);
-    if (this.#latest?.key !== key) this.#latest = { key, selected: await this.#filtered(filter) };
-    return this.#latest.selected;
+    if (this.#latest?.key !== key) this.#latest = { key, selected: this.#filtered(filter) };
+    return await this.#latest.selected.catch((error: unknown) => {
+      this.#latest = null;
+      throw error;
+    });
   }
 
   async #filtered(filter: LabelFilter): Promise<Selected> {
