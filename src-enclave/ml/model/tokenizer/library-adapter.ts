@@ -31,6 +31,13 @@ const scoredVocabSchema = z.custom<readonly (readonly [string, number])[]>(
   'is not a valid vocabulary',
 );
 
+const isText = (value: unknown): boolean => typeof value === 'string';
+const isPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value.every(isText);
+const mergesSchema = z.custom<readonly string[] | readonly (readonly [string, string])[]>(
+  (given) => Array.isArray(given) && (given.every(isText) || given.every(isPair)),
+  'is not a valid list of merges',
+);
+
 const tokenizerSchema = z.looseObject({
   added_tokens: z
     .array(z.looseObject({ id, content: z.string().min(1).max(1024), special: z.boolean().default(false) }))
@@ -46,7 +53,7 @@ const tokenizerSchema = z.looseObject({
       z.looseObject({
         type: z.literal('BPE'),
         vocab: vocabSchema,
-        merges: z.union([z.array(z.string()), z.array(z.tuple([z.string(), z.string()]))]),
+        merges: mergesSchema,
       }),
       z.looseObject({
         type: z.literal('Unigram'),
@@ -81,12 +88,10 @@ export function buildTokenizer(json: unknown): BuiltTokenizer {
   const tokenizer: LibraryTokenizer = new Tokenizer({ ...parsed, pre_tokenizer, post_processor: null }, {});
   correctParts(tokenizer);
   if (parsed.model.type === 'WordPiece') rememberPieces(tokenizer);
-  const vocabulary = tokenizer.get_vocab(true);
-  const ids = [...vocabulary.values()];
   const special = new Set(parsed.added_tokens.filter((token) => token.special).map((token) => token.id));
   return {
-    vocabSize: vocabulary.size,
-    largestId: ids.reduce((largest, value) => Math.max(largest, value), 0),
+    vocabSize: tokenizer.model.tokens_to_ids.size,
+    largestId: tokenizer.model.vocab.length - 1,
     specialIds: [...special].sort((left, right) => left - right),
     tokenId: (token) => tokenizer.token_to_id(token) ?? null,
     plainIds: remembering((text) => tokenizer.encode(text, { add_special_tokens: false }).ids),

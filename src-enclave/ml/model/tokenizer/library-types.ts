@@ -34,7 +34,8 @@ declare module '@huggingface/tokenizers' {
 }
 
 export type LibraryTokenizer = {
-  model: { encode(words: string[]): string[] };
+  /** `vocab` has the tokens by their ids. Both collections include the added tokens. */
+  model: { vocab: readonly string[]; tokens_to_ids: ReadonlyMap<string, number>; encode(words: string[]): string[] };
   normalizer: Normalizer | null;
   decoder: Decoder | null;
   encode(text: string, options: { readonly add_special_tokens: boolean }): { readonly ids: number[] };
@@ -44,5 +45,4 @@ export type LibraryTokenizer = {
   ): string;
   token_to_id(token: string): number | undefined;
   id_to_token(id: number): string | undefined;
-  get_vocab(withAddedTokens: boolean): Map<string, number>;
 };
