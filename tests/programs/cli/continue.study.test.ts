@@ -8,6 +8,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { officeViewSchema } from '../../../src-enclave/common/schemas/study/office.ts';
 import { termsSchema } from '../../../src-enclave/common/schemas/study/study.ts';
+import { continueForApp } from '../../../src-enclave/programs/office/continue-for-app.ts';
 import { builtProgram } from '../../support/built-programs.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { wordsOf } from '../../support/command-words.ts';
@@ -107,6 +108,12 @@ it('continues a study without the hospital that left, from its last model and wi
   expect(await office.draft(form)).toMatchObject({ notes: [{ code: 'continuation.omitted' }] });
   expect(await office.draft({ ...form, otherPatients: true })).not.toHaveProperty('notes');
   await app.dispose();
+
+  // The app refers to the command line for a study whose server needs further pad books.
+  await run('office', `study padded --title Padded --office Office ${members} ${training} --channel pad`);
+  const earlier = { folder: join(folder, 'padded'), passphrase: [] };
+  const work = { kind: 'continue', earlier, view: ended, folder: join(folder, 'never'), dataRoot: folder } as const;
+  await expect(continueForApp(work, 1)).rejects.toThrow(/needs new ones. Continue it on the command line/);
 
   const after = `--after one --title Two --hospitals ${others.join()} ${training}`;
   const omitting = madeSchema.parse(await run('office', `study two ${after}`));
