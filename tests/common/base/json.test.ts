@@ -6,7 +6,9 @@ async function valuesIn(bytes: Uint8Array, pieceBytes: number): Promise<readonly
   const pieces = Array.from({ length: Math.ceil(bytes.length / pieceBytes) }, (_, piece) =>
     bytes.subarray(piece * pieceBytes, (piece + 1) * pieceBytes),
   );
-  return (await Array.fromAsync(jsonLinesOf(Readable.from(pieces)))).flat();
+  const values: unknown[] = [];
+  for await (const lines of jsonLinesOf(Readable.from(pieces))) values.push(...lines);
+  return values;
 }
 
 it.each([1, 2, 7, 1000])('reads JSON lines from pieces of %i bytes, which may cut a character', async (pieceBytes) => {

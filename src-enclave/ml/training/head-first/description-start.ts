@@ -29,7 +29,7 @@ const logitOfStatus: Readonly<Record<MentionStatus, number>> = { affirmed: 6, pa
  * DP-SGD trains only the head, so the keywords' logits are fixed. These are the logits of an affirmed keyword and of the bias, in spreads.
  * The head of a single label learns enough to be harmed by misleading keywords, so they count less there.
  */
-const privateScales = { oneLabel: { keyword: 0.08, bias: 0 }, allLabels: { keyword: 0.3, bias: -0.12 } };
+const privateScales = { oneLabel: { keyword: 0.05, bias: 0 }, allLabels: { keyword: 0.3, bias: -0.12 } };
 
 /** The F1 of a calibrated model is highest at half that F1 (Lipton et al. 2014, arXiv 1402.1892), and descriptions reach about two thirds. */
 export const startThreshold = 1 / 3;
