@@ -1,6 +1,7 @@
 // Counts the rows that are used for training and testing. A dataset card also counts unfilled forms and added rows without a
 // value, because they are stored for review. These counts are shown only on this computer.
 
+import { computedOnce } from '../../common/base/computed-once.ts';
 import { mayReadRows } from '../../security/confinement/row-guard.ts';
 import type { DatasetCard, DatasetRow, DatasetView } from '../../common/schemas/datasets/dataset.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
@@ -10,7 +11,7 @@ type Counts = NonNullable<DatasetView['filled']>;
 export class FilledForms {
   readonly #rows: (card: DatasetCard) => AsyncIterable<DatasetRow>;
   /** The counts by content hash and revision of the register, so that a version is read again only after a change. */
-  readonly #known = new Map<string, Counts>();
+  readonly #known = new Map<string, Promise<Counts>>();
 
   constructor(rows: (card: DatasetCard) => AsyncIterable<DatasetRow>) {
     this.#rows = rows;
@@ -23,8 +24,7 @@ export class FilledForms {
   async of(card: DatasetCard, revision: string): Promise<Counts | null> {
     if (!mayReadRows()) return null;
     const key = `${card.dataset} ${card.contentSha256} ${revision}`;
-    const counts = this.#known.get(key) ?? (await this.#count(card));
-    this.#known.set(key, counts);
+    const counts = await computedOnce(this.#known, key, async () => await this.#count(card));
     return counts.unfilled === 0 ? null : counts;
   }
 

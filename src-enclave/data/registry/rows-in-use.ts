@@ -1,6 +1,7 @@
 // Counts the rows of a dataset that are in use now. A card keeps the counts of the day on which its version was made, and so also counts
 // rows that have since been withdrawn, retracted or removed. These counts are shown only on this computer.
 
+import { computedOnce } from '../../common/base/computed-once.ts';
 import type { DatasetCard, DatasetView } from '../../common/schemas/datasets/dataset.ts';
 import { mayReadRows } from '../../security/confinement/row-guard.ts';
 import type { Vault } from '../../security/storage/vault.ts';
@@ -17,14 +18,12 @@ type RemainingRows = Pick<DatasetView, 'withdrawn' | 'rowsLeft'>;
 
 /** Returns a cache of one result for each version. A change to the register replaces the gates, which empties it. */
 function cacheByVersion<Result>() {
-  const caches = new WeakMap<RowGate, Map<number, Result>>();
+  const caches = new WeakMap<RowGate, Map<number, Promise<Result>>>();
   return async ({ datasets }: Registry, card: DatasetCard, count: (gate: RowGate) => Promise<Result>) => {
     const gate = datasets.consent.gateOf(card.dataset);
-    const known = caches.get(gate) ?? new Map<number, Result>();
+    const known = caches.get(gate) ?? new Map<number, Promise<Result>>();
     caches.set(gate, known);
-    const result = known.get(card.version) ?? (await count(gate));
-    known.set(card.version, result);
-    return result;
+    return await computedOnce(known, card.version, async () => await count(gate));
   };
 }
 

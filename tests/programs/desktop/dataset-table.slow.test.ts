@@ -11,7 +11,6 @@ import { noLabelFilter } from '../../../src-enclave/common/schemas/datasets/labe
 import type { Task } from '../../../src-enclave/common/schemas/tasks/index.ts';
 import { saveForm } from '../../../src-enclave/data/registry/reviewed-forms.ts';
 import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
-import { TableView } from '../../../src-enclave/programs/desktop/data/table-view.ts';
 import { predictTable } from '../../../src-enclave/workflows/runs/table/predict-table.ts';
 import type { Guess, RowPredictor } from '../../../src-enclave/workflows/runs/table/row-predictor.ts';
 import { clinicAnswers, writeClinicLetters } from '../../support/clinic-table.ts';
@@ -83,8 +82,6 @@ it('reads the rows once if a table is opened while it is counted, and again afte
   const { data, labels, service, withdraw } = await opened();
   const { toReview } = service.handlers.datasets;
   const firstPage = async () => await labels.page({ dataset, filter: noLabelFilter, page: 0 });
-  // This spy holds on to the counted table, so that no garbage collection can decide the test.
-  vi.spyOn(TableView.prototype, 'countToReview');
   const rows = vi.spyOn(data.datasets, 'rows');
   const [, { total }] = await Promise.all([toReview({ dataset }), firstPage()]);
   expect(rows).toHaveBeenCalledOnce();

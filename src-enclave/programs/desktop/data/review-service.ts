@@ -27,6 +27,8 @@ import { LabellingSession } from './labelling-session.ts';
 import { keepValues } from '../../../data/registry/table/keep-values.ts';
 import type { LabellingProgress } from '../../../common/schemas/datasets/labelling.ts';
 
+const keepCountedMs = 60_000;
+
 type ReviewServiceOptions = ReviewOptions & {
   readonly vault: DataVault;
   readonly detectors?: Pick<Detectors, 'open'>;
@@ -59,9 +61,10 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
   let session: LabellingSession | null = null;
   let review: LabelReview | null = null;
   let view: TableView | null = null;
-  /** The home page counts a table just before it is opened. It is held weakly, so that its texts do not stay in memory for that. */
-  let counted: WeakRef<TableView> | null = null;
-  // Datasets are counted one after the other, so that the rows of only one are in memory.
+  /** The home page counts the tables shortly before one is opened, so the rows of the largest are kept for a moment. */
+  let counted: TableView | null = null;
+  let forgetCounted: NodeJS.Timeout | undefined;
+  // Datasets are counted one after the other, so that the rows of at most two are in memory.
   const countsInTurn = createSerialQueue();
   const endSession = async (): Promise<void> => {
     const ending = session;
@@ -115,7 +118,7 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
         counted = null;
         onChanged();
       }
-      const known = counted?.deref();
+      const known = counted;
       counted = null;
       view = known?.shows(dataset, version) ? known : newView(dataset, version);
       return view;
@@ -123,7 +126,11 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
   const countToReview = async (dataset: string): Promise<number> =>
     await countsInTurn(async () => {
       const fresh = newView(dataset, null);
-      counted = new WeakRef(fresh);
+      if (fresh.table.card.contentBytes >= (counted?.table.card.contentBytes ?? 0)) {
+        counted = fresh;
+        clearTimeout(forgetCounted);
+        forgetCounted = setTimeout(() => (counted = null), keepCountedMs).unref();
+      }
       return await fresh.countToReview();
     });
   const viewing = async <Result>(
