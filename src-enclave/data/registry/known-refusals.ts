@@ -34,13 +34,16 @@ export async function knownRefusals(store: Pick<Stores, 'vault' | 'datasets'>): 
   const current = store.datasets.consent;
   const { register } = current;
   if (!register.entries.some(({ decision }) => decision === 'refused')) return null;
-  const imports = (await knownPatients(store)).map(({ dataset, card, marks }) => ({
-    dataset,
-    masking: maskingOfReport(card.identifiers),
-    letters: marks
-      .filter((mark) => current.gateOf(dataset).statusOf(mark) === 'refused')
-      .flatMap((mark) => ownHashes(mark).map((person): [number, number] => [person, mark.text])),
-  }));
+  const imports = (await knownPatients(store)).map(({ dataset, card, marks }) => {
+    const gate = current.gateOf(dataset);
+    return {
+      dataset,
+      masking: maskingOfReport(card.identifiers),
+      letters: marks
+        .filter((mark) => gate.statusOf(mark) === 'refused')
+        .flatMap((mark) => ownHashes(mark).map((person): [number, number] => [person, mark.text])),
+    };
+  });
   return {
     personKey: Buffer.from(store.vault.subkey('person-key')).toString('hex'),
     register: [...register.items],

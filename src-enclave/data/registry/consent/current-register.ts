@@ -31,7 +31,7 @@ export class CurrentRegister {
     return `${this.gateOf(dataset).fingerprint} ${this.#current().validUntilMs}`;
   }
 
-  /** Returns the same object until the register changes. */
+  /** Returns the same object until the register changes. Each call asks the database, so do not make one for each row. */
   gateOf(dataset: string): RowGate {
     const { register, gates } = this.#current();
     const gate = gates.get(dataset) ?? new RowGate(register, dataset, this.#nowMs());
