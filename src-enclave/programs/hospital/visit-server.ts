@@ -6,19 +6,18 @@ import { systemClock } from '../../common/base/clock.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../../security/channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../security/channel/device-evidence.ts';
 import { ClientHandshake, officePolicyId } from '../../security/channel/handshake.ts';
+import type { Transport } from '../../security/channel/transport.ts';
 import type { Connect } from './hospital-connection.ts';
 import { serverCheck, type CheckedTerms, type VerifiedServer } from './server-check.ts';
-
-type Pipe = Awaited<ReturnType<Connect>>['pipe'];
 
 type Visit = {
   readonly address: string;
   readonly policy: string;
   readonly terms: CheckedTerms;
   /** Tells the server whom the connection is for. */
-  readonly route: (pipe: Pipe) => Promise<void>;
+  readonly route: (pipe: Transport) => Promise<void>;
   readonly key: KeyObject;
-  /** Who the visitor is. It is sent with the proof of the key. */
+  /** The fields that identify the visitor. They are sent with the proof of its key. */
   readonly claim: object;
   readonly enrolmentSecret: Uint8Array | null;
   /** If it is given, the server must pass attestation again at this interval. */

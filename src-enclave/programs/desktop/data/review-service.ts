@@ -114,13 +114,10 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
   const viewOf = async (dataset: string, version: number | null = null): Promise<TableView> =>
     await orEnd(endReviewing, async () => {
       if (view?.shows(dataset, version)) return view;
-      if (await finishRedactions(vault.expectOpen(), dataset, options.nowMs())) {
-        counted = null;
-        onChanged();
-      }
-      const known = counted;
+      const hasRedacted = await finishRedactions(vault.expectOpen(), dataset, options.nowMs());
+      if (hasRedacted) onChanged();
+      view = !hasRedacted && counted?.shows(dataset, version) ? counted : newView(dataset, version);
       counted = null;
-      view = known?.shows(dataset, version) ? known : newView(dataset, version);
       return view;
     });
   const countToReview = async (dataset: string): Promise<number> =>
