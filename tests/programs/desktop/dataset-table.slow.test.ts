@@ -86,6 +86,8 @@ it('reads the rows once if a table is opened while it is counted, and again afte
   const [, { total }] = await Promise.all([toReview({ dataset }), firstPage()]);
   expect(rows).toHaveBeenCalledOnce();
   await toReview({ dataset });
+  await toReview({ dataset });
+  expect(rows).toHaveBeenCalledTimes(2);
   await withdraw('p0');
   expect((await firstPage()).total).toBe(total - 2);
 });

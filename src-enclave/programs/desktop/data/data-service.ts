@@ -160,7 +160,14 @@ export function createDataService(options: DataServiceOptions): DataService {
     taskOf: (dataset) => findDataset(vault.expectOpen(), dataset).task,
     handlers: {
       ...reviews.handlers,
-      withdrawals: withdrawalHandlers({ vault, nowMs, onChanged: changed }),
+      withdrawals: withdrawalHandlers({
+        vault,
+        nowMs,
+        onChanged: () => {
+          reviews.forgetCounted();
+          changed();
+        },
+      }),
       audit: {
         ...egressHandlers(ledger, nowMs),
         entries: async ({ before, most }) => await newestEntries(ledger, before, most),

@@ -63,7 +63,7 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
   let view: TableView | null = null;
   /** The home page counts the tables shortly before one is opened, so the rows of the largest are kept for a moment. */
   let counted: TableView | null = null;
-  let forgetCounted: NodeJS.Timeout | undefined;
+  let countedTimer: NodeJS.Timeout | undefined;
   // Datasets are counted one after the other, so that the rows of at most two are in memory.
   const countsInTurn = createSerialQueue();
   const endSession = async (): Promise<void> => {
@@ -78,6 +78,7 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
     await ending?.end();
   };
   const endLabelling = async (): Promise<void> => await inLabellingTurn(endSession);
+  const forgetCounted = (): void => void (counted = null);
   const endReviewing = async (): Promise<void> => {
     view = counted = null;
     await endReview();
@@ -122,11 +123,11 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
     });
   const countToReview = async (dataset: string): Promise<number> =>
     await countsInTurn(async () => {
-      const fresh = newView(dataset, null);
+      const fresh = counted?.shows(dataset, null) ? counted : newView(dataset, null);
       if (fresh.table.card.contentBytes >= (counted?.table.card.contentBytes ?? 0)) {
         counted = fresh;
-        clearTimeout(forgetCounted);
-        forgetCounted = setTimeout(() => (counted = null), keepCountedMs).unref();
+        clearTimeout(countedTimer);
+        countedTimer = setTimeout(forgetCounted, keepCountedMs).unref();
       }
       return await fresh.countToReview();
     });
@@ -227,5 +228,5 @@ export function createReviewService({ vault, onProgress, onChanged, detectors, .
     },
   };
   const end = async (): Promise<void> => void (await Promise.all([endLabelling(), inTurn(endReviewing)]));
-  return { handlers: { labelling, labels: reviewHandlers }, countToReview, end };
+  return { handlers: { labelling, labels: reviewHandlers }, countToReview, forgetCounted, end };
 }
