@@ -51,6 +51,13 @@ export function describeDoubt(doubt: Doubt, action: StewardDecision['action'] | 
 
 const named = (ids: readonly string[]): string => ids.map(printable).join(', ');
 
+const maxNamed = 20;
+
+function firstNamed(ids: readonly string[]): string {
+  const more = ids.length > maxNamed ? ` and ${formatCount(ids.length - maxNamed)} more (--json lists them all)` : '';
+  return named(ids.slice(0, maxNamed)) + more;
+}
+
 export const describeLifted = ({ lifted, liftedLetters = [] }: ChangeEffect): readonly string[] => [
   ...(lifted.length === 0 ? [] : [`Patients whose refusal is lifted by this change: ${named(lifted)}.`]),
   ...(liftedLetters.length === 0 ? [] : ['Some patients’ refusals no longer apply under this kind of patient ID.']),
@@ -61,7 +68,7 @@ const describeStillRefused = ({ notApplied }: ChangeEffect): readonly string[] =
   notApplied.length === 0
     ? []
     : [
-        `warning: The refusal of ${plural(notApplied.length, 'listed patient', 'listed patients')} still stands: ${named(notApplied)}. Only cloister consent grant with a later date lifts any refusal. A list of those who may stay lifts only what an earlier such list caused.`,
+        `warning: The refusal of ${plural(notApplied.length, 'listed patient', 'listed patients')} still stands: ${firstNamed(notApplied)}. Only cloister consent grant with a later date lifts any refusal. A list of those who may stay lifts only what an earlier such list caused.`,
       ];
 
 export function describePreview(effect: ChangeEffect): readonly string[] {
