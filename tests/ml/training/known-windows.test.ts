@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { classTarget } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { keyOf, KnownWindows, overDistinctWindows } from '../../../src-enclave/ml/training/batching/known-windows.ts';
-import { addWindowGradients } from '../../../src-enclave/ml/training/batching/window-steps.ts';
+import { addWindowGradients, joined } from '../../../src-enclave/ml/training/batching/window-steps.ts';
+import { windowsOf } from '../../../src-enclave/ml/training/batching/windows.ts';
 import { meanHead, someParameters, tinySession } from './tiny-models.ts';
 
 function textOf(...windows: readonly (readonly number[])[]): EncodedText {
@@ -64,6 +65,13 @@ describe('overDistinctWindows', () => {
     expect(known.size).toBe(2);
     expect([...known.keys()].join()).not.toContain('1000');
   });
+
+  it('keeps that bound if short results follow long ones', async () => {
+    const known = new Map<string, Float32Array>();
+    await overDistinctWindows([textOf([1], [2])], recordingModel(2 ** 22).compute, known);
+    await overDistinctWindows([textOf([3])], recordingModel(1).compute, known);
+    expect([...known.values()].map(({ length }) => length)).toEqual([2 ** 22, 1]);
+  });
 });
 
 it('a session gives the same bits for remembered and computed windows, and follows its parameters', async () => {
@@ -77,6 +85,18 @@ it('a session gives the same bits for remembered and computed windows, and follo
   expect(await logits()).toEqual(remembered);
   parameters.set(someParameters(session.definition, 2));
   expect(await logits()).not.toEqual(remembered);
+});
+
+it('a session remembers the hidden states of windows for each cut, and callers may change their copies', async () => {
+  const session = tinySession('bert', meanHead());
+  const [text, parameters] = [textOf([5, 6, 7], [8, 9], [5, 6, 7]), someParameters(session.definition)];
+  const states = async (cut: number) => await session.hiddenStates([text], 4, cut, parameters);
+  const expected = structuredClone(await states(1));
+  (await states(1))[0]?.fill(0);
+  expect(await states(0)).not.toEqual(expected);
+  expect(await states(1)).toEqual(expected);
+  const windows = await session.hiddenStates(windowsOf(text), 4, 1, parameters);
+  expect([joined(windows)]).toEqual(expected);
 });
 
 it('a step differentiates a repeated window once, and gets the gradient of all its places', async () => {

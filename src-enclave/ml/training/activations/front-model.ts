@@ -48,8 +48,10 @@ export async function computePart(
   const records = new Map<EncodedText, Uint8Array>();
   // Batch texts of similar length, to reduce padding.
   const sorted = texts.toSorted((left, right) => left.ids.length - right.ids.length);
-  for (let start = 0; start < sorted.length; start += batchSize) {
-    const batch = sorted.slice(start, start + batchSize);
+  // The session forms its own batches of windows, which are fuller if it gets all texts at once.
+  const atOnce = texts.some(({ windows }) => windows !== undefined) ? texts.length : batchSize;
+  for (let start = 0; start < sorted.length; start += atOnce) {
+    const batch = sorted.slice(start, start + atOnce);
     const states = await session.hiddenStates(batch, batchSize, cut, parameters, signal);
     for (const [index, text] of batch.entries()) {
       const own = expectDefined(states[index], 'states');

@@ -3,7 +3,6 @@
 
 import { hash } from 'node:crypto';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { markUsed } from '../../../common/base/recently-used.ts';
 import type { EncodedText } from './encode.ts';
 import { joined, overWindows, type ComputeWindows } from './window-steps.ts';
 import { windowsOf } from './windows.ts';
@@ -15,6 +14,16 @@ const maxValues = 2 ** 23;
 
 export const keyOf = ({ ids, typeIds }: EncodedText): string =>
   hash('sha256', `${Array.from(ids).join()} ${Array.from(typeIds).join('')}`, 'base64');
+
+/** Results differ in length if they are hidden states, so the values are counted too. */
+function forgetOldest(known: Map<string, Float32Array>): void {
+  let values = known.values().reduce((sum, { length }) => sum + length, 0);
+  for (const [key, { length }] of known) {
+    if (known.size <= maxWindows && values <= maxValues) return;
+    known.delete(key);
+    values -= length;
+  }
+}
 
 /**
  * Works like `overWindows`, but calls `compute` only once for windows with the same tokens.
@@ -35,8 +44,11 @@ export async function overDistinctWindows(
   );
   for (const [at, [key]] of missing.entries()) results.set(key, computed[at]);
   const resultOf = (key: string): Float32Array => expectDefined(results.get(key), 'window');
-  for (const key of results.keys())
-    markUsed(known, key, resultOf(key), Math.min(maxWindows, maxValues / resultOf(key).length));
+  for (const key of results.keys()) {
+    known.delete(key);
+    known.set(key, resultOf(key));
+  }
+  forgetOldest(known);
   return keyed.map((windows) => joined(windows.map(([key]) => resultOf(key))));
 }
 
