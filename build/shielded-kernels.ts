@@ -189,19 +189,6 @@ const kernelSource = (isShared: boolean): string => `
       (local.set $products (i32.add (local.get $products) (i32.mul (local.get $bytes) (i32.const 3))))
       (br_if $nextRow (local.tee $rows (i32.sub (local.get $rows) (i32.const 1))))))
 
-  ;; Adds whole numbers below 2^51, held as floats, to int32 mod 2^32: after adding 1.5 · 2^52 their low bits are the number's.
-  (func (export "wrap") (param $x i32) (param $count i32) (param $to i32)
-    (local $magic v128)
-    (local.set $magic (f64x2.splat (f64.const 6755399441055744)))
-    (loop $next
-      (v128.store (local.get $to) (i32x4.add (v128.load (local.get $to))
-        (i8x16.shuffle 0 1 2 3 8 9 10 11 16 17 18 19 24 25 26 27
-          (f64x2.add (v128.load (local.get $x)) (local.get $magic))
-          (f64x2.add (v128.load offset=16 (local.get $x)) (local.get $magic)))))
-      ${advance('$x', 32)}
-      ${advance('$to', 16)}
-      (br_if $next (local.tee $count (i32.sub (local.get $count) (i32.const 4))))))
-
   ;; Takes the masks off, adds what is left times the check vectors to the sums, and gives it back as floats.
   (func (export "unmask") (param $answer i32) (param $masks i32) (param $stride i32) (param $rows i32) (param $width i32)
       (param $checks i32) (param $sums i32) (param $scales i32) (param $factors i32) (param $y i32)

@@ -5,7 +5,7 @@ import { Failure, translatable } from '../../../common/base/failure.ts';
 import { BlockHeap, type Block } from '../block-heap.ts';
 import { ownKernelBytes, sharedKernelBytes } from './kernel-bytes.ts';
 
-type KernelName = 'mask' | 'unmask' | 'summarise' | 'erase' | 'split' | 'combine' | 'wrap';
+type KernelName = 'mask' | 'unmask' | 'summarise' | 'erase' | 'split' | 'combine';
 type Functions = Readonly<Record<KernelName, (...values: readonly number[]) => number>>;
 
 const PAGE_BYTES = 65_536;
@@ -34,7 +34,6 @@ function functionsOf(exports: WebAssembly.Exports): Functions {
     split: find('split'),
     combine: find('combine'),
     unmask: find('unmask'),
-    wrap: find('wrap'),
   };
 }
 
@@ -93,15 +92,11 @@ export class Kernels {
     return new Int32Array(this.#memory.buffer, address, length);
   }
 
-  doubles({ address }: Block, length: number): Float64Array {
-    return new Float64Array(this.#memory.buffer, address, length);
-  }
-
   bytes({ address }: Block, length: number): Uint8Array {
     return new Uint8Array(this.#memory.buffer, address, length);
   }
 
-  keep(values: Float32Array | Float64Array | Int32Array): Block {
+  keep(values: Float32Array | Int32Array): Block {
     const block = this.take(values.byteLength);
     this.bytes(block, values.byteLength).set(new Uint8Array(values.buffer, values.byteOffset, values.byteLength));
     return block;
@@ -143,11 +138,6 @@ export class Kernels {
    */
   summarise(rows: number, width: number, at: Readonly<Record<'values' | 'checks' | 'sums' | 'squares', Block>>): void {
     this.#functions.summarise(at.values.address, rows, width, at.checks.address, at.sums.address, at.squares.address);
-  }
-
-  /** Adds float64 integers [count] below 2⁵¹ in magnitude to the int32 target [count], mod 2³². `count` must be a multiple of 4. */
-  wrap(values: Block, count: number, target: Block): void {
-    this.#functions.wrap(values.address, count, target.address);
   }
 
   /** Splits int32 [rows, width] into byte planes [rows, 4, width]. */

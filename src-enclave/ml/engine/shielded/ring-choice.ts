@@ -35,12 +35,8 @@ async function openGpuRing(): Promise<Multiplier | null> {
 
 /** A CPU that multiplies bytes exactly is several times faster with them. That is not timed, because other load can reverse the result. */
 async function openProcessorRing(threads: number): Promise<Multiplier> {
-  return await fastestExact<Multiplier>([async () => await RingProduct.create('cpu', 'int8', threads)]).catch(
-    async () =>
-      await fastestExact<Multiplier>([
-        async () => await RingProduct.create('cpu', 'float64', threads),
-        async () => await HalfWordProduct.create(threads),
-      ]),
+  return await fastestExact([async () => await RingProduct.create(threads)]).catch(
+    async () => await fastestExact([async () => await HalfWordProduct.create(threads)]),
   );
 }
 

@@ -1,11 +1,10 @@
-// Computes X·W mod 2³² for int32 rows and int8 matrices with ONNX Runtime, either by multiplying the four byte planes of X separately or in
-// float64. Which form is exact and fastest depends on the CPU, and ring-choice.ts decides. The work is done in cache-sized tiles, in reused
-// memory.
+// Computes X·W mod 2³² for int32 rows and int8 matrices with ONNX Runtime, by multiplying the four byte planes of X separately. That is
+// not exact on every CPU, so ring-choice.ts tests it. The work is done in cache-sized tiles, in reused memory.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { onnxRuntimeVersion } from '../onnx/runtime-version.ts';
 import { InferenceSession, Tensor } from 'onnxruntime-node';
-import { writeOnnxModel, type OnnxModel, type OnnxNode } from '../onnx/model-writer.ts';
+import { writeOnnxModel, type OnnxModel } from '../onnx/model-writer.ts';
 import type { Block } from '../block-heap.ts';
 import { copyBytes } from '../bulk-memory.ts';
 import { Kernels } from './kernels.ts';
@@ -13,37 +12,17 @@ import type { Multiplier, RingMatrix } from './multiplier.ts';
 import { pieces, tileOf } from './tiles.ts';
 import { freeWhole } from '../../../common/base/collect-garbage.ts';
 
-/** How integers are multiplied: byte by byte, or as whole numbers in float64. */
-export type RingForm = 'int8' | 'float64';
-
-const FLOAT64 = 11;
-
 /**
- * Builds x [rows, inner] · matrix (int8 [inner, outer]). The `int8` form maps bytes to int32; `float64` maps int32 to float64.
+ * Builds x (uint8 [rows, inner]) · matrix (int8 [inner, outer]), with results in int32.
  * @param constant The matrix to build into the graph. Without it, the matrix is an input, and one session serves every matrix.
  */
-function productModel(form: RingForm, constant?: RingMatrix): OnnxModel {
-  const node = (type: string, inputs: readonly string[], output: string, attributes = {}): OnnxNode => ({
-    type,
-    domain: '',
-    inputs,
-    outputs: [output],
-    attributes,
-  });
+function productModel(constant?: RingMatrix): OnnxModel {
   const shape = [null, null];
   const matrix = { name: 'matrix', type: 'int8', shape } as const;
-  const toFloats = { to: { int: FLOAT64 } };
   return {
-    nodes:
-      form === 'int8'
-        ? [node('MatMulInteger', ['x', 'matrix'], 'products')]
-        : [
-            node('Cast', ['x'], 'x_floats', toFloats),
-            node('Cast', ['matrix'], 'matrix_floats', toFloats),
-            node('MatMul', ['x_floats', 'matrix_floats'], 'products'),
-          ],
-    inputs: [{ name: 'x', type: form === 'int8' ? 'uint8' : 'int32', shape }, ...(constant ? [] : [matrix])],
-    outputs: [{ name: 'products', type: form === 'int8' ? 'int32' : 'float64', shape }],
+    nodes: [{ type: 'MatMulInteger', domain: '', inputs: ['x', 'matrix'], outputs: ['products'], attributes: {} }],
+    inputs: [{ name: 'x', type: 'uint8', shape }, ...(constant ? [] : [matrix])],
+    outputs: [{ name: 'products', type: 'int32', shape }],
     initializers: constant
       ? [{ ...matrix, shape: [constant.inner, constant.outer], data: { bytes: Buffer.from(constant.values) } }]
       : [],
@@ -54,7 +33,7 @@ function productModel(form: RingForm, constant?: RingMatrix): OnnxModel {
 const ROWS_TOGETHER = 512;
 /** The results per call if the matrix stays packed. They are few enough to stay in the cache until they are combined. */
 const RESULTS_TOGETHER = 72 * 1024;
-/** The maximum number of terms in a float64 sum. 2³¹ · 127 · 2048 is below 2⁵¹, so `wrap` still gets exact low bits. */
+/** The maximum number of terms in a sum. 255 · 127 · 2048 fits into int32, so the runtime never has to wrap around. */
 const MAX_SUM_TERMS = 2048;
 const TILE_VALUES = 2 ** 20;
 /**
@@ -101,35 +80,25 @@ export function sessionOptions(provider: string, threads: number): InferenceSess
 }
 
 export class RingProduct implements Multiplier {
-  readonly name: string;
-  readonly #form: RingForm;
+  readonly name = `onnxruntime-node ${onnxRuntimeVersion()} cpu, int8 products`;
   /** The session for all tiles that do not stay packed. */
   readonly #shared: InferenceSession;
   readonly #packableBytes: number;
   readonly #kernels = new Kernels(false);
   readonly #matrices = new Map<number, TiledMatrix>();
 
-  private constructor(name: string, form: RingForm, shared: InferenceSession, packableBytes: number) {
-    this.name = name;
-    this.#form = form;
+  private constructor(shared: InferenceSession, packableBytes: number) {
     this.#shared = shared;
     this.#packableBytes = packableBytes;
   }
 
   /**
-   * @param provider An ONNX Runtime execution provider. The runtime's error propagates if the provider cannot run this form.
    * @param packableBytes The runtime packs a constant matrix only once. That takes a session for each tile, and every session starts its
    * own threads, so by default only a multiplier with one thread keeps matrices packed.
    */
-  static async create(
-    provider: string,
-    form: RingForm,
-    threads: number,
-    packableBytes = provider === 'cpu' && form === 'int8' && threads === 1 ? MAX_PACKED_BYTES : 0,
-  ): Promise<RingProduct> {
-    const shared = await InferenceSession.create(writeOnnxModel(productModel(form)), sessionOptions(provider, threads));
-    const name = `onnxruntime-node ${onnxRuntimeVersion()} ${provider}, ${form} products`;
-    return new RingProduct(name, form, shared, packableBytes);
+  static async create(threads: number, packableBytes = threads === 1 ? MAX_PACKED_BYTES : 0): Promise<RingProduct> {
+    const shared = await InferenceSession.create(writeOnnxModel(productModel()), sessionOptions('cpu', threads));
+    return new RingProduct(shared, packableBytes);
   }
 
   /** The total size of the loaded matrices that stay packed. */
@@ -145,7 +114,7 @@ export class RingProduct implements Multiplier {
     if (!isPacked)
       return { inner, session: this.#shared, inputs: { matrix: new Tensor('int8', values, [inner, outer]) } };
     const options = { ...sessionOptions('cpu', 1), enableCpuMemArena: false };
-    const session = await InferenceSession.create(writeOnnxModel(productModel(this.#form, tile)), options);
+    const session = await InferenceSession.create(writeOnnxModel(productModel(tile)), options);
     return { inner, session, inputs: {} };
   }
 
@@ -195,14 +164,11 @@ export class RingProduct implements Multiplier {
     }
   }
 
-  /**
-   * Splits the rows into ranges of at most `MAX_SUM_TERMS` columns. For the int8 form, each range is also split into its four byte planes.
-   */
+  /** Splits the rows into ranges of at most `MAX_SUM_TERMS` columns, and each range into its four byte planes. */
   #operands(rows: Uint8Array, count: number, inner: number): readonly Block[] {
     return pieces(inner, MAX_SUM_TERMS).map(({ from, length }) => {
       const words = this.#kernels.take(4 * count * length);
       copyRows(rows.subarray(4 * from), 4 * inner, this.#kernels.bytes(words, 4 * count * length), 0, 4 * length);
-      if (this.#form === 'float64') return words;
       const planes = this.#kernels.take(4 * count * length);
       this.#kernels.split(words, count, length, planes);
       this.#kernels.give(words);
@@ -218,25 +184,17 @@ export class RingProduct implements Multiplier {
     target: Block,
   ): Promise<void> {
     const kernels = this.#kernels;
-    const isBytes = this.#form === 'int8';
-    const size = count * outer;
-    const products = kernels.take(isBytes ? 16 * size : 8 * size);
-    const x = isBytes
-      ? new Tensor('uint8', kernels.bytes(operand, 4 * count * inner), [4 * count, inner])
-      : new Tensor('int32', kernels.integers(operand, count * inner), [count, inner]);
+    const size = 4 * count * outer;
+    const products = kernels.take(4 * size);
+    const x = new Tensor('uint8', kernels.bytes(operand, 4 * count * inner), [4 * count, inner]);
     const returned = await session.run(
       { x, ...inputs },
-      {
-        products: isBytes
-          ? new Tensor('int32', kernels.integers(products, 4 * size), [4 * count, outer])
-          : new Tensor('float64', kernels.doubles(products, size), [count, outer]),
-      },
+      { products: new Tensor('int32', kernels.integers(products, size), [4 * count, outer]) },
     );
     // The runtime also returns a copy of the products. Left to the garbage collector, the copies take as long as the multiplication.
     const copy = returned['products']?.data;
     if (ArrayBuffer.isView(copy) && copy.buffer !== x.data.buffer) freeWhole(copy);
-    if (isBytes) kernels.combine(products, count, outer, target);
-    else kernels.wrap(products, size, target);
+    kernels.combine(products, count, outer, target);
     kernels.give(products);
   }
 

@@ -45,7 +45,7 @@ describe('an accelerator process', () => {
       const answers = [new Uint8Array(4 * 3 * 32), new Uint8Array(4 * 3 * 32)];
       await Promise.all(answers.map((answer) => accelerator.multiply(4, new Uint8Array(rows.buffer), answer)));
       for (const answer of answers) expect(wordsOf(answer)).toEqual(ringProduct(rows, matrix));
-      expect(accelerator.name).toMatch(/^(onnxruntime-node .* cpu, (int8|float64)|WebAssembly cpu, int16) products$/);
+      expect(accelerator.name).toMatch(/^(onnxruntime-node .* cpu, int8|WebAssembly cpu, int16) products$/);
     }
     await host.stop();
     await expect(accelerators[0]?.load(5, matrix)).rejects.toMatchObject({ code: 'accelerator-failed' });

@@ -11,13 +11,12 @@ const words = (length: number): Int32Array => Int32Array.from({ length }, () => 
 
 describe.each([
   ['as they are chosen', async () => await openRing(1, 'processor')],
-  ['in float64', async () => await RingProduct.create('cpu', 'float64', 1)],
   ['of half words', async () => await HalfWordProduct.create(2)],
 ])('ring products %s', (_, open) => {
   it.each([
     [3, 48, 32],
     [570, 16, 16],
-    // More terms than one sum of float64 holds exactly.
+    // More terms than one tile has.
     [2, 8192 + 64, 16],
   ])('are exact mod 2^32: %i rows, %i to %i', async (rows, inner, outer) => {
     const ring = await open();
@@ -34,13 +33,14 @@ describe.each([
 describe('ring products', () => {
   it('keep matrices packed only up to a limit, and are exact on both sides of it', async () => {
     const [rows, inner, outer] = [3, 48, 32];
-    const ring = await RingProduct.create('cpu', 'float64', 1, 2.5 * inner * outer);
+    const ring = await RingProduct.create(1, 2.5 * inner * outer);
     const x = words(rows * inner);
     const packedMatrices: number[] = [];
     // The last matrix replaces the first, and so takes its room.
     for (const id of [1, 2, 3, 1]) {
       const matrix = {
-        values: Int8Array.from({ length: inner * outer }, () => random.integer(255) - 127),
+        // No CPU saturates with such small values.
+        values: Int8Array.from({ length: inner * outer }, () => random.integer(127) - 63),
         inner,
         outer,
       };
@@ -72,7 +72,7 @@ describe('ring products', () => {
 describe('the choice of a multiplier', () => {
   /** Products as `change` leaves them, after `delayMs`. */
   const candidate = async (delayMs: number, change: (answer: Uint8Array) => void): Promise<RingCandidate> => {
-    const ring = await RingProduct.create('cpu', 'float64', 1);
+    const ring = await HalfWordProduct.create(1);
     return {
       load: (id, matrix) => ring.load(id, matrix),
       multiply: async (id, rows, answer) => {
