@@ -51,13 +51,14 @@ describe('cloister train --shielded', () => {
     expect(Math.max(...differences)).toBeLessThan(1e-3);
   });
 
-  it('gives a bit-identical adapter with another source of pads, also after a stop and a resume', async () => {
+  it('gives a bit-identical adapter with other pads, also after a stop and a resume', async () => {
     const isEnough = (event: RunEvent): boolean => event.kind === 'step' && event.step === 4;
     const masks = ['--shielded', '--masks', 'two-accelerators'];
+    resultOf(await train('two', masks));
     const stopped = await runCli(words('stopped', masks), { folder, stopAt: { signal: 'SIGINT', event: isEnough } });
     expect(stopped.exitCode).toBe(130);
     resultOf(await runHere(['train', '--resume', 'stopped'], folder));
-    expect(adapterDigest(join(folder, 'stopped'))).toBe(adapterDigest(join(folder, 'shielded')));
+    expect(adapterDigest(join(folder, 'stopped'))).toBe(adapterDigest(join(folder, 'two')));
   });
 });
 
@@ -97,7 +98,7 @@ describe('cloister accelerator', () => {
       `${first},${await withKey('second.key')}`,
     ];
     resultOf(await runCli(words('encrypted', flags), { folder }));
-    expect(adapterDigest(join(folder, 'encrypted'))).toBe(adapterDigest(join(folder, 'shielded')));
+    expect(adapterDigest(join(folder, 'encrypted'))).toBe(adapterDigest(join(folder, 'two')));
     expect((await withKey('first.key')).slice(-64)).toBe(first.slice(-64));
   });
 

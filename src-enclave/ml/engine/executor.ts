@@ -48,6 +48,8 @@ export type Program = {
   readonly layout: ParameterLayout;
   /** One gradient per layout entry, in layout order. They are written into one flat array. Empty if only outputs are needed. */
   readonly gradients: readonly Tensor[];
+  /** True if an encoder only reads texts into vectors, as for the linear stage. A shielded executor need not outsource that. */
+  readonly isReading?: boolean;
 };
 
 /**

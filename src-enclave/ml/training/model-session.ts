@@ -35,6 +35,7 @@ import {
   type ComputeWindows,
   type WindowModel,
 } from './batching/window-steps.ts';
+import { isEncoder } from '../model/config.ts';
 import { keyOf, KnownWindows, overDistinctWindows } from './batching/known-windows.ts';
 
 type Prediction = {
@@ -50,7 +51,12 @@ type Dropout = { readonly seed: number; readonly step: number };
 
 const noDropout: Dropout = { seed: 0, step: 0 };
 const hasWindows = ({ windows }: EncodedText): boolean => windows !== undefined;
-const nothingKnown = () => ({ losses: new KnownLosses(), logits: new KnownWindows(), pooled: new KnownWindows() });
+const nothingKnown = () => ({
+  losses: new KnownLosses(),
+  logits: new KnownWindows(),
+  pooled: new KnownWindows(),
+  hiddenByCut: new Map<number, KnownWindows>(),
+});
 const gridKey = ({ batch, tokens, packed, sharesPrefix }: Bucket): string =>
   [batch, tokens, packed, sharesPrefix].join();
 const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, { ids }) => sum + ids.length, 0);
@@ -90,9 +96,10 @@ export class ModelSession {
     return { batchSize, virtualTokens, padTokenId: config.padTokenId ?? 0, head, sharesPrefix };
   }
 
-  async #program(bucket: Bucket, mode: ProgramMode): Promise<CompiledProgram> {
-    const key = `${mode} ${bucket.labelled} ${gridKey(bucket)}`;
-    return await this.#programs.compiled(key, () => this.definition.program(bucket, mode, this.states?.cut));
+  async #program(bucket: Bucket, mode: ProgramMode, isReading = false): Promise<CompiledProgram> {
+    const key = `${mode} ${isReading} ${bucket.labelled} ${gridKey(bucket)}`;
+    const build = () => ({ ...this.definition.program(bucket, mode, this.states?.cut), isReading });
+    return await this.#programs.compiled(key, build);
   }
 
   /** Runs a program on a batch of texts. If the model is cut, hidden states replace the tokens. */
@@ -115,14 +122,18 @@ export class ModelSession {
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<readonly Float32Array[]> {
-    if (texts.some(hasWindows))
-      return await overWindows(texts, (batch) => this.hiddenStates(batch, windowsAtOnce, cut, parameters, signal));
+    const read = parameters.subarray(0, this.definition.frontLayout(cut).length);
+    if (texts.some(hasWindows)) {
+      const known = this.#known.hiddenByCut.get(cut) ?? new KnownWindows();
+      this.#known.hiddenByCut.set(cut, known);
+      const compute: ComputeWindows = (batch) => this.hiddenStates(batch, windowsAtOnce, cut, parameters, signal);
+      return await overDistinctWindows(texts, compute, known.at(read));
+    }
     const { bucket, inputs } = batchInputs(texts, this.shape(batchSize), texts.length);
     const { tokens } = bucket;
     const program = await this.#programs.compiled(`front ${cut} ${gridKey(bucket)}`, () =>
       this.definition.front(bucket, cut),
     );
-    const read = parameters.subarray(0, this.definition.frontLayout(cut).length);
     const { outputs } = await program.run({ inputs, parameters: read, dropout: noDropout }, signal);
     const hidden = expectDefined(outputs.get('hidden'), 'hidden');
     const { hiddenSize } = this.definition.config;
@@ -276,7 +287,8 @@ export class ModelSession {
     inputs: RunInputs['inputs'] = new Map(),
   ) {
     const batch = batchInputs(texts, this.shape(batchSize), texts.length);
-    const program = await this.#program(batch.bucket, 'evaluate');
+    const isReading = inputs.has(vectorCountInput) && isEncoder(this.definition.config);
+    const program = await this.#program(batch.bucket, 'evaluate', isReading);
     const given = { inputs, parameters, dropout: noDropout };
     return { batch, outputs: (await this.#run(program, batch, texts, given, signal)).outputs };
   }

@@ -266,7 +266,7 @@ export const report = {
     atMost: 'höchstens {{value}}',
     shielded: 'Abgeschirmter Beschleuniger',
     masks: {
-      book: 'berechnet eingefrorene Schichten unter One-Time-Pads; die Enklave multipliziert die Pads',
+      book: 'berechnet die eingefrorenen Schichten eines etwaigen Fine-Tunings unter One-Time-Pads; die Enklave multipliziert die Pads',
       'two-accelerators':
         'zwei Beschleuniger berechnen eingefrorene Schichten unter One-Time-Pads; sie dürfen ihre Eingaben nicht austauschen',
     },

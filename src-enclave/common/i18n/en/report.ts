@@ -261,7 +261,7 @@ export const report = {
     atMost: 'at most {{value}}',
     shielded: 'Shielded accelerator',
     masks: {
-      book: 'computes frozen layers under one-time pads; the enclave multiplies the pads',
+      book: 'computes the frozen layers of any fine-tuning under one-time pads; the enclave multiplies the pads',
       'two-accelerators':
         'two accelerators compute frozen layers under one-time pads; they must not share their inputs',
     },

@@ -22,6 +22,7 @@ const programSchema = z.object({
   outputs: z.map(z.string(), tensorSchema),
   parameters: z.array(z.tuple([z.string(), z.array(z.int().nonnegative())])),
   gradients: z.array(tensorSchema),
+  isReading: z.boolean().default(false),
 });
 export type SentProgram = z.infer<typeof programSchema>;
 
@@ -47,7 +48,7 @@ export type EngineAnswer = z.infer<typeof engineAnswerSchema>;
 
 const sent = ({ node, index }: Tensor): SentTensor => [node.id, index];
 
-export function writeProgram({ graph, outputs, layout, gradients }: Program): SentProgram {
+export function writeProgram({ graph, outputs, layout, gradients, isReading = false }: Program): SentProgram {
   const tables = graph.nodes.flatMap(({ operation }) =>
     operation.kind === 'constant' ? [[operation.label, graph.table(operation.label)] as const] : [],
   );
@@ -57,11 +58,12 @@ export function writeProgram({ graph, outputs, layout, gradients }: Program): Se
     outputs: new Map([...outputs].map(([name, tensor]) => [name, sent(tensor)])),
     parameters: layout.entries.map(({ name, shape }) => [name, [...shape]]),
     gradients: gradients.map(sent),
+    isReading,
   };
 }
 
 /** Rebuilds a program from a message. @throws RangeError if the program is malformed. */
-export function readProgram({ nodes, tables, outputs, parameters, gradients }: SentProgram): Program {
+export function readProgram({ nodes, tables, outputs, parameters, gradients, isReading }: SentProgram): Program {
   const graph = new Graph();
   const made: (readonly Tensor[])[] = [];
   const tensorAt = ([node, index]: SentTensor): Tensor => {
@@ -81,5 +83,6 @@ export function readProgram({ nodes, tables, outputs, parameters, gradients }: S
     outputs: new Map([...outputs].map(([name, tensor]) => [name, tensorAt(tensor)])),
     layout: layOutParameters(parameters),
     gradients: gradients.map(tensorAt),
+    isReading,
   };
 }

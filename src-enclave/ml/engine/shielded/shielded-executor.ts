@@ -25,6 +25,11 @@ type ShieldedParts = {
   readonly accelerator: Multiplier;
   /** Multiplies the one-time pads by the matrices (see Exchanger). */
   readonly masks: Multiplier;
+  /**
+   * Set this if `masks` computes in the enclave. Its pads then cost the enclave more than the products that they hide, so `inner` runs the
+   * programs that only read texts.
+   */
+  readonly readsInside?: boolean;
   readonly onMisbehaviour?: OnMisbehaviour;
 };
 
@@ -93,6 +98,8 @@ export class ShieldedExecutor implements Executor {
   }
 
   async compile(program: Program): Promise<ShieldedProgram> {
+    if (program.isReading && this.#parts.readsInside)
+      return { ...(await this.#parts.inner.compile(program)), prepare: async () => undefined };
     const { stages, outputs } = cutAtFrozenLinears(program);
     const ready: ReadyStage[] = [];
     for (const stage of stages) {

@@ -89,10 +89,11 @@ export function createShieldedExecutor(
 ): ShieldedExecutor {
   return new ShieldedExecutor({
     weights,
-    // The work that stays in this process uses the int16 kernels for their attention. No frozen linear reaches them.
+    // The work that stays in this process uses the int16 kernels for their attention.
     inner: createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads),
     accelerator: new Accelerator(first),
     masks: second === undefined ? new RingThread(sharingThreads(threads)) : new Accelerator(second),
+    readsInside: second === undefined,
     ...(onMisbehaviour === undefined ? {} : { onMisbehaviour }),
   });
 }

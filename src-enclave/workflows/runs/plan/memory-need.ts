@@ -8,7 +8,7 @@ import type { Arithmetic } from '../../../common/schemas/results/run-plan.ts';
 import { bytesPerParameter } from '../../../common/schemas/results/suggested-models.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { largestBytes, programBytes, stepBytes, tokensWithin } from '../../../ml/training/batching/step-memory.ts';
-import type { ModelConfig } from '../../../ml/model/config.ts';
+import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import { threadBytes } from '../../../ml/engine/engine-threads.ts';
@@ -38,12 +38,14 @@ export function simulatedSplitHolding(config: ModelConfig, cut: number): Holding
 }
 
 /**
- * The trusted process of shielded training keeps only the embedding table. Each multiplier keeps a matrix once for each direction.
+ * The trusted process of shielded training keeps the embedding table, and a whole encoder if it multiplies the pads itself. Each multiplier
+ * keeps a matrix once for each direction.
  * @param remote How many of the two multipliers are not counted, because they may be on other computers.
  */
 function shieldedHolding({ config, parameters }: Pick<Checkpoint, 'config' | 'parameters'>, remote: number): Holding {
   const table = (config.vocabSize * config.hiddenSize) / parameters;
-  return { ...training, weights: table + 2 * (2 - remote) * (1 - table) };
+  const copies = 2 * (2 - remote) + (remote < 2 && isEncoder(config) ? 1 : 0);
+  return { ...training, weights: table + copies * (1 - table) };
 }
 
 /** Returns the `--spf` ratio, in twentieths, at which only this share of the parameters is trained. It is 0 if there is none. */

@@ -1,4 +1,4 @@
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { OnnxExecutor } from '../../../../src-enclave/ml/engine/onnx/onnx-executor.ts';
 import type { Executor } from '../../../../src-enclave/ml/engine/executor.ts';
 import { ShieldedExecutor } from '../../../../src-enclave/ml/engine/shielded/shielded-executor.ts';
@@ -55,4 +55,22 @@ it('shielded training follows the loss of plain int8 training within 1e-3 over 5
   expect(expected).toHaveLength(50);
   const differences = actual.map((loss, step) => Math.abs(loss - (expected[step] ?? Number.NaN)));
   expect(Math.max(...differences)).toBeLessThan(1e-3);
+});
+
+it.each([true, false])('reading texts reaches the accelerator only if readsInside is off: %s', async (readsInside) => {
+  const multipliers = { accelerator: new PlainMultiplier(), masks: new PlainMultiplier() };
+  const executor = new ShieldedExecutor({ weights, inner: inner(), ...multipliers, readsInside });
+  onTestFinished(async () => await executor.dispose());
+  const head = meanHead(0);
+  const definition = new ModelDefinition(checkpoint.config, lora, head);
+  const [texts, parameters] = [tinyTexts(head, 4), someParameters(definition)];
+  const session = new ModelSession(definition, executor);
+  const [read = []] = await session.vectors(texts, parameters);
+  const [expected = []] = await new ModelSession(definition, plain).vectors(texts, parameters);
+  expect([...read]).toEqual([...expected].map((value): unknown => expect.closeTo(value, 3)));
+  expect(executor.costs.exchanges === 0).toBe(readsInside);
+
+  executor.costs.exchanges = 0;
+  await session.step(texts, 4, 4, parameters, { seed: 0, step: 0 });
+  expect(executor.costs.exchanges).toBeGreaterThan(0);
 });
