@@ -124,8 +124,8 @@ export const written = {
     relatives: 'Angehörige',
   },
   reasons: {
-    number: 'Zahl steht nicht in der Eingabe',
-    dose: 'Dosis steht nicht in der Eingabe',
+    number: 'Zahl, Datum oder Code steht so nicht in der Eingabe',
+    dose: 'Dosis, Häufigkeit oder Verabreichungsweg steht so nicht in der Eingabe',
     name: 'Name oder Medikament steht nicht in der Eingabe',
     finding: 'steht nicht in der Eingabe',
     side: 'Seite weicht von der Eingabe ab',

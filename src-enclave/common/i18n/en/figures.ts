@@ -124,8 +124,8 @@ export const written = {
     relatives: 'relatives',
   },
   reasons: {
-    number: 'number not in the input',
-    dose: 'dose not in the input',
+    number: 'number, date or code differs from the input',
+    dose: 'dose, frequency or route differs from the input',
     name: 'name or drug not in the input',
     finding: 'not in the input',
     side: 'side differs from the input',

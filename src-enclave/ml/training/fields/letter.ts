@@ -8,7 +8,7 @@ import { findNumbers, type NumberMention } from '../../../common/schemas/tasks/f
 import { analyteNames, parseUnit, wordsOfName } from '../../../common/schemas/tasks/fields/units.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import type { WordAssertions } from '../assertion/assertion.ts';
-import { numbersIn } from '../grounding/number-words.ts';
+import { speltNumbers } from '../grounding/details/number-words.ts';
 import { layoutOf, type Layout } from './layout.ts';
 
 export type Token = TextRange & {
@@ -59,15 +59,6 @@ function tokensOf({ text, isSentenceEnd }: Layout, hidden: readonly TextRange[])
     if (written === '\n' || isSentenceEnd(token)) [sentence, depth] = [sentence + 1, 0];
     return token;
   });
-}
-
-function speltNumbers(text: string) {
-  const all = numbersIn(text).filter(({ start }) => !/\d/.test(text.charAt(start)));
-  return all.filter(
-    (one) =>
-      (one.isCounted || /^(?:one|ein)/i.test(text.slice(one.start, one.end))) &&
-      !all.some((other) => other !== one && other.start <= one.start && other.end >= one.end),
-  );
 }
 
 /** A number or a date with its surroundings. */

@@ -7,9 +7,11 @@ import { isDenial } from '../assertion/assertion.ts';
 import { judgeIn } from '../assertion/judge.ts';
 import { hasDenialSign } from '../assertion/sentence.ts';
 import { layoutOf } from '../fields/layout.ts';
-import { addedDetails, withoutOverlaps } from './added-details.ts';
+import { addedNames, withoutOverlaps } from './added-details.ts';
+import { findDetails } from './details/find-details.ts';
 import { matchWords, sourceOf, type MatchedWord, type Mention } from './mentions.ts';
-import { passagesOf, type Passage, type Word } from './passages.ts';
+import { isWithin, passagesOf, type Passage, type Word } from './passages.ts';
+import { misplacedIn } from './subjects.ts';
 import { isBodyPart, type Qualifier } from './vocabulary.ts';
 
 /** What a text says of a finding. A member is null if the text leaves it open. */
@@ -30,9 +32,10 @@ function claimsIn(text: string): ClaimReader {
   const layout = layoutOf(text, true);
   const judge = judgeIn(layout);
   return async ({ word, passage: { question, words } }) => {
-    if (question && word.end <= question.end) return { ...open, isDenied: question.isDenied || null };
+    if (question && word.end <= question.end) return { ...open, isDenied: question.isDenied };
     const { assertion, language } = await judge(word);
     if (language === 'foreign' || assertion === 'uncertain' || assertion === 'hypothetical') return open;
+    if (/^non(?:smok|drink)/.test(word.text)) return { ...open, isDenied: true };
     const [isDenied, sentence] = [isDenial(assertion), layout.sentenceAround(word)];
     const namesRelative =
       familyHistory.test(sentence.before) || words.some((one) => one.qualifier?.kind === 'relative');
@@ -74,17 +77,34 @@ function qualifierNear({ word, passage: { words } }: Mention, kind: Qualifier['k
 const valuesOf = (words: readonly (Word | undefined)[]): ReadonlySet<string> =>
   new Set(words.flatMap((word) => word?.qualifier?.values ?? []));
 
-/** Marks a finding's side or relative if the input gives the finding another one, or has it nowhere. */
+const refersBack = /^(?:[\p{L}_]+: |it|this|these|that|they|dies|er |es |sie )/iu;
+
+/**
+ * Returns the sides or relatives that may apply to a mention: a near one, or else any in its passage. Those of the passages before and after
+ * count too if the mention is in a dialogue, or refers back with a pronoun.
+ */
+function qualifiersOf(mention: Mention, kind: Qualifier['kind'], input: readonly Passage[]): readonly Word[] {
+  const near = qualifierNear(mention, kind);
+  if (near !== undefined) return [near];
+  const { passage } = mention;
+  const isLinked = kind === 'relative' || passage.question !== null || refersBack.test(passage.text);
+  const steps = isLinked ? [0, -1, 1, -2, -3] : [0];
+  const ofPassage = (step: number) =>
+    input[input.indexOf(passage) + step]?.words.filter(({ qualifier }) => qualifier?.kind === kind) ?? [];
+  return steps.map(ofPassage).find(({ length }) => length > 0) ?? [];
+}
+
+/** Marks a finding's side or relative unless the input gives the finding the same one. */
 function checkQualifiers(
   { word, mentions }: MatchedWord,
   passage: Passage,
-  inInput: ReadonlySet<string>,
+  input: readonly Passage[],
 ): readonly Unsupported[] {
   return (['side', 'relative'] as const).flatMap((kind) => {
     const stated = qualifierNear({ word, passage }, kind);
     if (stated === undefined) return [];
-    const own = mentions.map((mention) => qualifierNear(mention, kind));
-    const given = own.length > 0 && !own.includes(undefined) ? valuesOf(own) : inInput;
+    const own = mentions.flatMap((mention) => qualifiersOf(mention, kind, input));
+    const given = valuesOf(mentions.length > 0 ? own : input.flatMap(({ words }) => words));
     const values = [...valuesOf([stated])];
     // "Bilateral" claims both sides, but "a parent" claims only one of two.
     const isGiven = kind === 'side' ? values.every((one) => given.has(one)) : values.some((one) => given.has(one));
@@ -105,11 +125,19 @@ export async function checkResponse(whole: string, input: string): Promise<Check
   const [statements, passages] = [passagesOf(response), passagesOf(input)];
   const matched = await matchWords(statements, passages);
   const read = { stated: claimsIn(response), given: claimsIn(input) };
-  const inInput = valuesOf(passages.flatMap(({ words }) => words));
-  const marks = [...addedDetails(response, input)];
-  for (const [at, statement] of statements.entries())
-    for (const word of matched[at]?.filter(({ isClinical }) => isClinical) ?? [])
-      marks.push(...checkQualifiers(word, statement, inInput), ...(await checkFinding(word, statement, read)));
+  const details = findDetails(response).filter(({ claims }) => claims.length > 0);
+  const misplaced = details.length > 0 ? await misplacedIn({ passages, details: findDetails(input) }) : () => [];
+  const marks: Unsupported[] = [];
+  const isFree = (part: TextRange): boolean => !details.some((detail) => isWithin(part, detail));
+  marks.push(...addedNames(response, input).filter(isFree));
+  for (const [at, statement] of statements.entries()) {
+    const [words = [], own] = [matched[at], details.filter((detail) => isWithin(detail, statement))];
+    marks.push(
+      ...misplaced({ passages: [statement], details: own }, words).map((detail) => marked(detail.kind, detail)),
+    );
+    for (const word of words.filter((one) => one.isClinical && isFree(one.word)))
+      marks.push(...checkQualifiers(word, statement, passages), ...(await checkFinding(word, statement, read)));
+  }
   return {
     statements: statements.map(({ start, end }, at) => ({
       start,

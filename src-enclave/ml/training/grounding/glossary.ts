@@ -8,12 +8,14 @@ const synonyms = [
   'appendectom|appendicectom|appendix (?:\\w+ )?(?:removed|taken|out)',
   'arthralgi|joint (?:pain|ache)',
   'atrial fibrillation|afib|af\\b',
+  'blood pressure|b ?p\\b',
   'cabg|bypass',
   'cad\\b|coronary artery disease',
   'cardiomegal|enlarged (?:heart|cardiac)|(?:heart|cardiac) (?:\\w+ ){0,3}enlarge',
   'ca?esar|c.section',
   'cholecystectom|gall ?bladder (?:\\w+ )?(?:removed|removal|taken|out|surgery)',
   'copd|chronic obstructive',
+  'computed tomograph|cat scan|c ?t\\b',
   'cva|cerebrovascular|stroke',
   'diabet|(?:t[12])?dm\\b',
   'diaphore|sweat',
@@ -24,6 +26,7 @@ const synonyms = [
   'o?edema|swelling|swollen',
   'elevated|increased|raised|high',
   'emesis|vomit|thr[eo]w(?:ing|n)? up',
+  'emergency|e ?[dr]\\b',
   'epistaxis|nose ?bleed',
   'erythema|redness',
   'etoh|alcohol|nondrinker|drink',
@@ -32,6 +35,7 @@ const synonyms = [
   'ha?ematochezi|blood in (?:\\w+ )?stool|bloody stool',
   'ha?ematuri|blood in (?:\\w+ )?urine',
   'ha?emoptysis|cough\\w* (?:up )?(?:\\w+ )?blood',
+  'heart rate|pulse|hr\\b',
   'htn|hypertens|high (?:blood pressure|b ?p)',
   'hyperlipid|hypercholesterol|dyslipid|high cholesterol',
   'hysterectom|(?:uterus|womb) (?:\\w+ )?(?:removed|taken|out)',
@@ -41,14 +45,16 @@ const synonyms = [
   'lumbar|low(?:er)? back',
   'mass(?:es)?\\b|lump|tumou?r',
   'myalgi|muscle (?:pain|ache)',
-  'myocardial|infarction|heart attack',
+  'myocardial|infarction|heart attack|mi\\b',
   'nocturia|urinat\\w* (?:\\w+ ){1,2}night',
   'opaci|consolidat|infiltrat|airspace',
   'pain|ache|hurt|sore|cp\\b',
   'para?esthesi|tingl|pins and needles',
   'prurit|itch',
   'pulmonary|lung',
+  'pulmonary embol|pe\\b',
   'pyrexi|a?febrile|fever',
+  'rheumatoid arthritis|r ?a\\b',
   'rhinorrh|runny nose',
   'syncop|faint|pass(?:ed|ing) out',
   'tobacco|nonsmoker|smok|cigar',
@@ -58,3 +64,11 @@ const synonyms = [
 /** Returns a pattern for the expressions that mean the same as a word, or undefined if the glossary lacks it. */
 export const synonymPatternOf = (word: string): RegExp | undefined =>
   synonyms.find((pattern) => word.search(pattern) === 0);
+
+/** Returns the patterns of the expressions in a text that include the character at an offset, such as "breath" in "short of breath". */
+export const synonymPatternsAt = (text: string, offset: number): readonly RegExp[] =>
+  synonyms.filter((pattern) =>
+    text
+      .matchAll(new RegExp(pattern, 'gi'))
+      .some(({ 0: { length }, index }) => index <= offset && offset < index + length),
+  );

@@ -1,7 +1,8 @@
 // Finds where an input mentions each word of a response, literally or by a synonym.
 
 import { dot, sumBy } from '../../../common/base/sums.ts';
-import { synonymPatternOf } from './glossary.ts';
+import { expansionsOf } from './abbreviations.ts';
+import { synonymPatternOf, synonymPatternsAt } from './glossary.ts';
 import type { Passage, Word } from './passages.ts';
 import { termsOf } from './term-vectors.ts';
 import { areOpposed, isBodyPart, spellingOf } from './vocabulary.ts';
@@ -25,15 +26,45 @@ function phrasesIn(passage: Passage): readonly (Mention & { readonly phrase: str
   });
 }
 
-function glossaryMentions({ text }: Word, input: readonly Passage[]): readonly Mention[] {
-  const pattern = synonymPatternOf(text);
-  if (pattern === undefined) return [];
+function glossaryMentions(
+  { word: stated, passage: statement }: Mention,
+  input: readonly Passage[],
+): readonly Mention[] {
+  return synonymPatternsAt(statement.text, stated.start - statement.start).flatMap((pattern) =>
+    input.flatMap((passage) => {
+      const found = pattern.exec(passage.text);
+      const word =
+        found && passage.words.findLast(({ start }) => start < passage.start + found.index + found[0].length);
+      return word ? [{ word, passage }] : [];
+    }),
+  );
+}
+
+/** Returns where the input writes a stated abbreviation out, or abbreviates the phrase of a stated word. */
+function initialsMentions(
+  { word: stated, passage: statement }: Mention,
+  input: readonly Passage[],
+): readonly Mention[] {
   return input.flatMap((passage) => {
-    const found = pattern.exec(passage.text);
-    const word = found && passage.words.findLast(({ start }) => start < passage.start + found.index + found[0].length);
-    return word ? [{ word, passage }] : [];
+    const words = stated.isAbbreviation
+      ? expansionsOf(stated, passage).flatMap((run) => run.slice(-1))
+      : passage.words.filter((word) => word.isAbbreviation && expansionsOf(word, statement).flat().includes(stated));
+    return words.map((word) => ({ word, passage }));
   });
 }
+
+/** Returns the words that name a disease, a symptom, a body part, a test or a treatment. */
+export async function clinicalWordsOf(all: readonly Word[]): Promise<ReadonlySet<Word>> {
+  const words = all.filter(({ stem }) => stem !== null);
+  const terms = await termsOf(words.map((word) => spelled([word])));
+  return new Set(words.filter((word) => isClinicalTerm(word, terms)));
+}
+
+const isClinicalTerm = (word: Word, terms: Awaited<ReturnType<typeof termsOf>>): boolean =>
+  word.isAbbreviation ||
+  terms.get(spelled([word]))?.isClinical === true ||
+  isBodyPart(word.text) ||
+  synonymPatternOf(word.text) !== undefined;
 
 /** Matches the words of each statement that can state a finding. */
 export async function matchWords(
@@ -44,13 +75,22 @@ export async function matchWords(
   const byStem = Map.groupBy(given, ({ word }) => word.stem);
   const stated = statements.map(({ words }) => words.filter(({ stem }) => stem !== null));
   const terms = await termsOf(stated.flat().map((word) => spelled([word])));
-  const isClinical = (word: Word): boolean =>
-    terms.get(spelled([word]))?.isClinical === true ||
-    isBodyPart(word.text) ||
-    synonymPatternOf(word.text) !== undefined;
-  const known = new Map(stated.flat().map((word) => [word, byStem.get(word.stem) ?? glossaryMentions(word, input)]));
-  // Encoding the input takes most of the time, and most responses do not need it.
-  const needsSynonyms = [...known].some(([word, mentions]) => isClinical(word) && mentions.length === 0);
+  const isClinical = (word: Word): boolean => isClinicalTerm(word, terms);
+  const known = new Map(
+    statements.flatMap((passage, at) =>
+      (stated[at] ?? []).map((word) => {
+        const reworded = () => [
+          ...glossaryMentions({ word, passage }, input),
+          ...initialsMentions({ word, passage }, input),
+        ];
+        return [word, byStem.get(word.stem) ?? reworded()] as const;
+      }),
+    ),
+  );
+  // Similar abbreviations, such as STEMI and NSTEMI, are no synonyms.
+  const isMissing = (word: Word): boolean => isClinical(word) && !word.isAbbreviation && known.get(word)?.length === 0;
+  // Encoding the input's phrases takes most of the time, and most responses do not need it.
+  const needsSynonyms = stated.flat().some(isMissing);
   const phrases = needsSynonyms ? input.flatMap(phrasesIn) : [];
   const givenTerms = await termsOf(phrases.map(({ phrase }) => phrase));
   const synonymsOf = (term: string): readonly Mention[] =>
@@ -59,11 +99,11 @@ export async function matchWords(
       return similarity >= minSimilarity && !areOpposed(term, phrase);
     });
   return stated.map((words) =>
-    words.map((word) => {
-      const mentions = known.get(word) ?? [];
-      const isMissing = isClinical(word) && mentions.length === 0;
-      return { word, isClinical: isClinical(word), mentions: isMissing ? synonymsOf(spelled([word])) : mentions };
-    }),
+    words.map((word) => ({
+      word,
+      isClinical: isClinical(word),
+      mentions: isMissing(word) ? synonymsOf(spelled([word])) : (known.get(word) ?? []),
+    })),
   );
 }
 

@@ -7,8 +7,8 @@ const fillers: ReadonlySet<string> = new Set([
   ...openEndings,
   // An allergy is a finding, although it is also a heading.
   ...[...headingWords].filter((word) => !word.startsWith('allerg')),
-  ...`about after all also been before can could did does don't else feel feeling get got her here him how its just like may more much
-    now okay other our out really she should since some take taken takes taking them then there these they this very what when
+  ...`about after all also am pm been before can could did does don't else feel feeling get got her here him how its just like may more much
+    now ok okay other our out really she should since some take taken takes taking them then there these they this very what when
     where which who will would yeah yes you
     abnormal abnormalities abnormality acute cardiopulmonary care chronic clinic complaint complaints condition conditions diagnosed disease diseases
     disorder doctor drug drugs etiology female health healthy illnesses known male medicine medicines mellitus noncontributory
@@ -17,7 +17,8 @@ const fillers: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns true for a lower-case word that can state a finding. */
-export const isContent = (word: string): boolean => word.length > 2 && !fillers.has(word);
+export const isContent = (word: string, isAbbreviation: boolean): boolean =>
+  (word.length > 2 || isAbbreviation) && !fillers.has(word);
 
 const bodyParts: ReadonlySet<string> = new Set(
   `abdomen abdominal ankle arm bladder bone bowel brain breast cardiac chest colon ear elbow eye feet finger foot hand head heart hip joint

@@ -1,7 +1,8 @@
 // The check of a response against its input, with the built-in models. All texts are made up.
 
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { markedStatements } from '../../../../src-enclave/common/schemas/results/generation-metrics.ts';
+import { markedStatements, partsOf } from '../../../../src-enclave/common/schemas/results/generation-metrics.ts';
 import { conversationText } from '../../../../src-enclave/data/rows/conversation.ts';
 import { checkResponse } from '../../../../src-enclave/ml/training/grounding/check-response.ts';
 import { checkIfRestated } from '../../../../src-enclave/workflows/runs/predict/check-if-restated.ts';
@@ -37,6 +38,18 @@ it.each([
 ])('%j → %j has the marks %j', async (input, response, wanted) => {
   const { unsupported } = await checkResponse(response, input);
   expect(unsupported.map(({ kind, start, end }) => `${kind} ${response.slice(start, end)}`)).toEqual(wanted);
+});
+
+/** Each line has an input and a response, whose expected marks are in guillemets. */
+const changedDetails = readFileSync(new URL('changed-details.tsv', import.meta.url), 'utf8')
+  .trimEnd()
+  .split('\n')
+  .map((line) => line.replaceAll(String.raw`\n`, '\n').split('\t'));
+
+it.concurrent.for(changedDetails)('%j → %j', async ([input = '', wanted = ''], context) => {
+  const written = wanted.replaceAll(/[«»]/g, '');
+  const parts = partsOf({ written, ...(await checkResponse(written, input)) });
+  context.expect(parts.map(({ text, kind }) => (kind ? `«${text}»` : text)).join('')).toBe(wanted);
 });
 
 it('gives each statement its source, in which a question keeps its reply', async () => {

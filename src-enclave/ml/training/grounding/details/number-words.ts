@@ -1,13 +1,10 @@
-// Finds the numbers in a text, written in digits or in English or German words. A dialogue may say "seventy six" where its summary has 76.
+// Finds the numbers that a text writes in English or German words. A dialogue may say "seventy six" where its summary has 76.
 
-export type NumberFound = {
+type NumberFound = {
   readonly value: number;
   readonly start: number;
   readonly end: number;
-  /**
-   * False if this may not be a number in its own right: "one" in "no one", the 2 that numbers a list item, or the 100 in "a hundred and
-   * two".
-   */
+  /** False if this may not be a number in its own right: "one" in "no one", or the 100 in "a hundred and two". */
   readonly isCounted: boolean;
 };
 
@@ -35,29 +32,11 @@ const values: ReadonlyMap<string, number> = new Map([
 /** Words such as "second" or "twice". They can support a number in another text, but are not counted as numbers themselves. */
 const hints: ReadonlyMap<string, number> = new Map([
   ...byPlace('first second third fourth fifth sixth seventh eighth ninth tenth', 1),
+  ...byPlace('twenties thirties forties fifties sixties seventies eighties nineties', 20, 10),
   ...byPlace('once twice', 1),
   ...byPlace('einmal zweimal dreimal viermal', 1),
   ...byPlace('half halb halbe', 0.5, 0),
 ]);
-
-/** Finds numbers in digits. 1,000 and 1.000 may mean a thousand or one, so both readings are returned, and only the thousand is counted. */
-function inDigits(text: string): readonly NumberFound[] {
-  return [...text.matchAll(/(?<![\p{L}\d])(?:[1-9]\d{0,2}(?:[.,]\d{3})+(?!\d)|\d+(?:[.,]\d+)?)/gu)].flatMap(
-    ({ 0: digits, index: start }) => {
-      const end = start + digits.length;
-      const isOfList =
-        digits.length <= 2 &&
-        /(?:^|[\n.:]) *$/u.test(text.slice(Math.max(0, start - 8), start)) &&
-        /^[.)] /u.test(text.slice(end, end + 2));
-      const decimal = { value: Number(digits.replace(',', '.')), start, end, isCounted: !isOfList };
-      if (!/^[1-9]\d{0,2}(?:[.,]\d{3})+$/u.test(digits)) return [decimal];
-      return [
-        { ...decimal, value: Number(digits.replaceAll(/[.,]/gu, '')) },
-        { ...decimal, isCounted: false },
-      ];
-    },
-  );
-}
 
 /**
  * Combines a number with the next number word, as in "twenty five", "two hundred" or "nineteen eighty". Returns null if they are separate
@@ -70,7 +49,8 @@ function joined(before: number, next: number): number | null {
   return before >= 1 && before <= 20 && next >= 10 && next < 100 ? 100 * before + next : null;
 }
 
-function inWords(text: string): readonly NumberFound[] {
+/** Returns every reading, also those of the parts of a number. */
+export function numberWordsIn(text: string): readonly NumberFound[] {
   const found: NumberFound[] = [];
   for (const { 0: word, index: start } of text.matchAll(/\p{L}+/gu)) {
     const [value, hint, end] = [values.get(word.toLowerCase()), hints.get(word.toLowerCase()), start + word.length];
@@ -94,4 +74,12 @@ function inWords(text: string): readonly NumberFound[] {
   return found;
 }
 
-export const numbersIn = (text: string): readonly NumberFound[] => [...inDigits(text), ...inWords(text)];
+/** Returns the whole numbers, which do not overlap. */
+export function speltNumbers(text: string): readonly NumberFound[] {
+  const all = numberWordsIn(text);
+  return all.filter(
+    (one) =>
+      (one.isCounted || /^(?:one|ein)/i.test(text.slice(one.start, one.end))) &&
+      !all.some((other) => other !== one && other.start <= one.start && other.end >= one.end),
+  );
+}
