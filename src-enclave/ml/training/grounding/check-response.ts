@@ -28,11 +28,14 @@ const familyHistory = /\b(?:family|fhx?|familienanamnese)\b/i;
 
 const marked = (kind: Unsupported['kind'], { start, end }: TextRange): Unsupported => ({ kind, start, end });
 
+const isAsked = ({ word, passage: { question } }: Mention): boolean => question !== null && word.end <= question.end;
+
 function claimsIn(text: string): ClaimReader {
   const layout = layoutOf(text, true);
   const judge = judgeIn(layout);
-  return async ({ word, passage: { question, words } }) => {
-    if (question && word.end <= question.end) return { ...open, isDenied: question.isDenied };
+  return async (mention) => {
+    const [{ word }, { question, words }] = [mention, mention.passage];
+    if (isAsked(mention)) return { ...open, isDenied: question?.isDenied ?? null };
     const { assertion, language } = await judge(word);
     if (language === 'foreign' || assertion === 'uncertain' || assertion === 'hypothetical') return open;
     if (/^non(?:smok|drink)/.test(word.text)) return { ...open, isDenied: true };
@@ -59,11 +62,16 @@ async function checkFinding(
   // "No chest pain" does not deny the chest.
   if (isBodyPart(word.text) || mentions.length > maxMentions) return [];
   const stated = await read.stated({ word, passage });
-  const given = await Promise.all(mentions.map(read.given));
-  if (stated.isDenied !== null && given.every(({ isDenied }) => isDenied === !stated.isDenied))
-    return [marked('denial', word)];
-  const isMovedToPatient = stated.isRelatives === false && given.every(({ isRelatives }) => isRelatives === true);
-  return isMovedToPatient ? [marked('relative', word)] : [];
+  // A question without a plain answer says nothing against what the reply states.
+  const telling = mentions.filter((one) => !isAsked(one) || one.passage.question?.isDenied !== null);
+  if (telling.length === 0) return [];
+  const given = await Promise.all(telling.map(read.given));
+  const isOpposite = ({ isDenied }: Claim): boolean => stated.isDenied !== null && isDenied === !stated.isDenied;
+  const isOfRelative = ({ isRelatives }: Claim): boolean => stated.isRelatives === false && isRelatives === true;
+  // A mention that leaves the finding open does not outweigh one that contradicts it.
+  const others = given.filter((claim) => !isOpposite(claim) && !isOfRelative(claim));
+  if (others.length === given.length || others.some(({ isDenied }) => isDenied === stated.isDenied || stated.isDenied === null)) return [];
+  return [marked(given.some(isOpposite) ? 'denial' : 'relative', word)];
 }
 
 /** Returns the side or relative that is nearest to a word. One before the word wins, as in "left effusion and right pneumothorax". */

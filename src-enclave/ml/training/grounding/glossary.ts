@@ -5,6 +5,7 @@
 const synonyms = [
   'abdom|belly|tummy|stomach',
   'allerg|nkda',
+  'ambulat|walk',
   'appendectom|appendicectom|appendix (?:\\w+ )?(?:removed|taken|out)',
   'arthralgi|joint (?:pain|ache)',
   'atrial fibrillation|afib|af\\b',
@@ -42,7 +43,9 @@ const synonyms = [
   'illicit|recreational|drugs',
   'insomnia|(?:trouble|difficulty) sleeping',
   'intravenous|i ?v\\b',
+  'lacerat|cuts?\\b',
   'lumbar|low(?:er)? back',
+  'marijuana|cannabis|weed',
   'mass(?:es)?\\b|lump|tumou?r',
   'myalgi|muscle (?:pain|ache)',
   'myocardial|infarction|heart attack|mi\\b',

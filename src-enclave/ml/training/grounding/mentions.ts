@@ -31,12 +31,12 @@ function glossaryMentions(
   input: readonly Passage[],
 ): readonly Mention[] {
   return synonymPatternsAt(statement.text, stated.start - statement.start).flatMap((pattern) =>
-    input.flatMap((passage) => {
-      const found = pattern.exec(passage.text);
-      const word =
-        found && passage.words.findLast(({ start }) => start < passage.start + found.index + found[0].length);
-      return word ? [{ word, passage }] : [];
-    }),
+    input.flatMap((passage) =>
+      [...passage.text.matchAll(new RegExp(pattern, 'gi'))].flatMap(({ 0: { length }, index }) => {
+        const word = passage.words.findLast(({ start }) => start < passage.start + index + length);
+        return word ? [{ word, passage }] : [];
+      }),
+    ),
   );
 }
 

@@ -50,7 +50,7 @@ function wordsIn(own: string, start: number): readonly Word[] {
 }
 
 const denyingReply =
-  /^(?:[\p{L}_]+: )?(?:\p{L}+,? )?(?:no|nope|nah|none|never|nothing|not really|nein)\b(?!.*\b(?:but|except|just|only)\b)/iu;
+  /^(?:[\p{L}_]+: )?(?:\p{L}+,? )?(?:no|nope|nah|none|never|nothing|not (?:really|that|at all|yet)|nein)\b(?!.*\b(?:but|except|just|only)\b)/iu;
 
 const affirmingReply = /^(?:[\p{L}_]+: )?(?:\p{L}+,? )?(?:yes|yeah|yep|yup|ja|a lot|definitely|absolutely)\b/iu;
 const negation = /\b(?:no|not|never|nothing|none|neither|den(?:y|ies)|nicht|kein\p{L}*)\b|n['’]t\b/iu;
