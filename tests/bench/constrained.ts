@@ -20,7 +20,7 @@ import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.t
 import { untrained } from '../../src-enclave/workflows/runs/open-adapter.ts';
 import { askedText } from '../../src-enclave/workflows/runs/predict/encode-prompt.ts';
 import { initialParameters } from '../../src-enclave/workflows/runs/run-model.ts';
-import { generationBatchSize } from '../../src-enclave/ml/training/generation/answers.ts';
+import { generationBatchSize } from '../../src-enclave/ml/training/generation/drafts.ts';
 import { fillForms } from '../../src-enclave/ml/training/generation/form-responses.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
 

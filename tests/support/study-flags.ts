@@ -99,7 +99,7 @@ export const studyFlagGenerators = (schemaFile: string): Record<StudyOption, Gen
   question: text({ model: 'writer' }),
   system: text(chat),
   thinking: on(chat),
-  decoding: oneOf(['plain', 'summary'], chat),
+  decoding: oneOf(['plain', 'summary', 'auto'], chat),
   maskIdentifiers: on({ task: 'spans', labels: 'NAME,DATE' }),
   keepIdentifiers: on(),
   seed: whole(0, 4_294_967_295),

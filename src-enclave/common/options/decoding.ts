@@ -22,9 +22,10 @@ export const canChooseDecoding = ({ task, form, split }: Model): boolean =>
  */
 export function chosenDecoding(asked: Decoding | null | undefined, model: Model): Decoding {
   if (canChooseDecoding(model)) return asked ?? model.decoding ?? 'plain';
-  if (asked === 'summary') throw failureFor('option-invalid', 'decodingUnused');
+  if (asked === 'summary' || asked === 'drafts') throw failureFor('option-invalid', 'decodingUnused');
   return 'plain';
 }
 
 /** Returns the decoding of a model that is trained with these settings. @throws As `chosenDecoding` does. */
-export const trainedDecoding = (settings: Model): Decoding => chosenDecoding(settings.decoding ?? 'auto', settings);
+export const trainedDecoding = (settings: Model): Decoding =>
+  chosenDecoding(settings.decoding, { ...settings, decoding: 'drafts' });

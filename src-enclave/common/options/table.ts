@@ -209,9 +209,9 @@ export const trainingOptions = {
   }),
   decoding: choice(
     '<how>',
-    ['auto', 'plain', 'summary'],
-    'how the model chooses tokens: plain, summary to favour the input’s words and penalise repeated ones, or auto to do so where a response restates a long input',
-    { default: 'auto', recorded: 'if-chosen' },
+    ['drafts', 'auto', 'plain', 'summary'],
+    'how responses are generated: plain (greedy), summary (favours the input’s words and penalises repeated ones), auto (summary where a response restates a long input), or drafts (auto without repeated statements, and the best of several drafts for a flawed summary)',
+    { default: 'drafts', recorded: 'if-chosen' },
   ),
   seed: whole(0, 4_294_967_295, 'random seed', { default: 1, recorded: 'always' }),
   threads: whole(1, 256, 'number of CPU threads', { otherwise: 'by cores, memory and model' }),

@@ -14,7 +14,7 @@ import { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { weightSource } from '../../ml/model/weights/weight-source.ts';
 import { chooseArithmetic } from '../../workflows/runs/compute/model-computing.ts';
 import { untrained } from '../../workflows/runs/open-adapter.ts';
-import { generationBatchSize } from '../../ml/training/generation/answers.ts';
+import { generationBatchSize } from '../../ml/training/generation/drafts.ts';
 import { TextGenerator } from '../../ml/training/generation/generation.ts';
 import { greedy } from '../../ml/training/generation/sampling.ts';
 import { median } from './bench-report.ts';

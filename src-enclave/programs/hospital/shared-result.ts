@@ -13,7 +13,7 @@ import type { Learned } from '../../ml/training/head-first/learned.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { leakageMetrics } from '../../workflows/runs/evaluation/leakage-result.ts';
-import type { ProgressOptions } from '../../ml/training/generation/answers.ts';
+import type { ProgressOptions } from '../../ml/training/generation/drafts.ts';
 
 export type Judge = (
   parameters: Float32Array,

@@ -43,7 +43,7 @@ describe('defaults', () => {
       demo: false,
       predictions: null,
       id: null,
-      decoding: 'auto',
+      decoding: 'drafts',
       question: null,
       secureAggregation: true,
       channel: 'keystream',

@@ -2,7 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { ModelDefinition } from '../../../src-enclave/ml/model/model-definition.ts';
-import { streamAnswer, writeAnswers, type Writer } from '../../../src-enclave/ml/training/generation/answers.ts';
+import { streamAnswer, writeAnswers } from '../../../src-enclave/ml/training/generation/answers.ts';
+import type { Writer } from '../../../src-enclave/ml/training/generation/drafts.ts';
 import { endsInLoop, responseLimit } from '../../../src-enclave/ml/training/generation/response-length.ts';
 import { greedy } from '../../../src-enclave/ml/training/generation/sampling.ts';
 import { tokenizerFromJson } from '../../../src-enclave/ml/model/tokenizer/load.ts';

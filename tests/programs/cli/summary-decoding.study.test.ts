@@ -74,7 +74,7 @@ it('decodes alike in the scores of a run, in evaluate, in generate and in predic
 it('decides for each response by default, also under differential privacy', async () => {
   const { run } = await setUp();
   const { test } = resultOf(await run(`train --task chat ${data} --model tiny --epochs 1 --epsilon 8 --out one`));
-  expect(test).toMatchObject({ rouge1: expect.any(Number), decoding: 'auto' });
+  expect(test).toMatchObject({ rouge1: expect.any(Number), decoding: 'drafts' });
 });
 
 it('refuses summary decoding for a model that writes no responses', async () => {

@@ -155,6 +155,8 @@ export const methods = {
     plain: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0).',
     summary:
       'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0), mit einem Logit-Bias für die Tokens der Eingabe und einer Häufigkeitsstrafe für wiederholte Wörter.',
+    drafts:
+      'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0) und wiederholte Aussagen entfernt. Gab eine Antwort eine lange Eingabe in Prosa wieder, kamen ein Logit-Bias für die Tokens der Eingabe und eine Häufigkeitsstrafe für wiederholte Wörter hinzu. Hatte eine solche Antwort höchstens 128 Tokens und wiederholte sie sich oder enthielt sie Wörter, für die die automatische Prüfung keinen Beleg fand, wurden mit festen Seeds fünf weitere gezogen (Temperatur 0,6, Top-p 0,9). Behalten wurde die Antwort mit der größten Übereinstimmung mit den anderen, abzüglich einer Strafe für unbelegte Wörter. Die berichteten Zahlen unbelegter Wörter unterschätzen daher die Fehler.',
     auto: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0). Gab eine Antwort eine lange Eingabe in Prosa wieder, kamen ein Logit-Bias für die Tokens der Eingabe und eine Häufigkeitsstrafe für wiederholte Wörter hinzu.',
     byHospital:
       'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0). Ein Krankenhaus, dessen Referenzen Zusammenfassungen waren, verwendete dabei einen Logit-Bias für die Tokens der Eingabe und eine Häufigkeitsstrafe für wiederholte Wörter.',

@@ -134,6 +134,9 @@ export function partsOf({ written, unsupported }: Pick<ShownAnswer, 'written' | 
 export const unfinishedSchema = z.enum(['limit', 'loop']);
 export type Unfinished = z.infer<typeof unfinishedSchema>;
 
-/** `plain` uses the model's own probabilities. `summary` favours the input's words, and penalises repeated ones. */
-export const decodingSchema = z.enum(['auto', 'plain', 'summary']);
+/**
+ * `plain` uses the model's own probabilities. `summary` favours the input's words and penalises repeated ones, and `auto` does so only in
+ * summaries. `drafts` adds to `auto` that repeated statements are removed, and that a flawed summary is drafted again.
+ */
+export const decodingSchema = z.enum(['drafts', 'auto', 'plain', 'summary']);
 export type Decoding = z.infer<typeof decodingSchema>;

@@ -60,7 +60,7 @@ const sidecarSchema = z.object({
     .positive()
     .max(1 << 24),
   /** How the model generates responses, unless the user chooses. It is absent for plain decoding. */
-  decoding: z.enum(['auto', 'summary']).optional(),
+  decoding: z.enum(['drafts', 'auto', 'summary']).optional(),
   /** The base model's name. Set only for a head-only adapter, which may have no adapter_config.json to record it. */
   baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */

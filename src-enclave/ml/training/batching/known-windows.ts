@@ -3,6 +3,7 @@
 
 import { hash } from 'node:crypto';
 import { expectDefined } from '../../../common/base/expect.ts';
+import { sumBy } from '../../../common/base/sums.ts';
 import type { EncodedText } from './encode.ts';
 import { joined, overWindows, type ComputeWindows } from './window-steps.ts';
 import { windowsOf } from './windows.ts';
@@ -17,7 +18,7 @@ export const keyOf = ({ ids, typeIds }: EncodedText): string =>
 
 /** Results differ in length if they are hidden states, so the values are counted too. */
 function forgetOldest(known: Map<string, Float32Array>): void {
-  let values = known.values().reduce((sum, { length }) => sum + length, 0);
+  let values = sumBy([...known.values()], ({ length }) => length);
   for (const [key, { length }] of known) {
     if (known.size <= maxWindows && values <= maxValues) return;
     known.delete(key);

@@ -4,7 +4,7 @@
 import { createRandom } from '../../../common/base/random.ts';
 import type { Memorisation } from '../../model/adapters/memorisation-file.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import type { ProgressOptions } from '../generation/answers.ts';
+import type { ProgressOptions } from '../generation/drafts.ts';
 import type { ModelSession } from '../model-session.ts';
 import { evaluationBatch, evenlySpread } from './evaluation.ts';
 import { labelledCount, splitByText } from '../batching/collate.ts';

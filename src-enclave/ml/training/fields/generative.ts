@@ -7,7 +7,7 @@ import { choicesOf, isSameValue } from '../../../common/schemas/tasks/fields/for
 import type { Extracted, Field, FieldValue, Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import type { FreshText, Prompting } from '../batching/encode.ts';
-import { generationBatchSize, type ProgressOptions } from '../generation/answers.ts';
+import { generationBatchSize, type ProgressOptions } from '../generation/drafts.ts';
 import { longestResponse, type ConstrainedWriter } from '../generation/constrained.ts';
 import { encodeFilledForm, fillForms, formConstraint } from '../generation/form-responses.ts';
 import type { FieldResponse, FormQuestion } from '../generation/form-responses.ts';

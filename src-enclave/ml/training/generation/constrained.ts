@@ -6,7 +6,7 @@ import { throwIfCancelled } from '../../../common/base/failure.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelSession } from '../model-session.ts';
-import { batchesOf, maxPromptTokens, type ProgressOptions } from './answers.ts';
+import { batchesOf, maxPromptTokens, type ProgressOptions } from './drafts.ts';
 import { maxFedTokens } from './text-batch.ts';
 
 type Tokens = readonly number[];

@@ -6,7 +6,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { commonPrefixLength } from '../../model/tokenizer/chat-conversation.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
-import type { ProgressOptions } from './answers.ts';
+import type { ProgressOptions } from './drafts.ts';
 import { chooseOptions, type Constrained, type ConstrainedWriter, type Slot } from './constrained.ts';
 
 type Field = { readonly name: string; readonly type: 'number' | 'date' | 'text' | 'category' | 'boolean' };

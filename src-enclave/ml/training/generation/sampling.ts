@@ -17,12 +17,16 @@ export function chooseToken(logits: Float32Array, { temperature, topP }: Samplin
   for (let id = 1; id < logits.length; id++) if ((logits[id] ?? 0) > (logits[best] ?? 0)) best = id;
   if (temperature === 0) return best;
   const largest = logits[best] ?? 0;
-  const weights = new Float64Array(logits).map((logit) => Math.exp((logit - largest) / temperature));
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
-  // Tokens below this weight cannot be in the nucleus, because together they weigh less than the mass that it excludes.
-  const rarest = ((1 - topP) * total) / logits.length;
+  // Tokens below this logit cannot be in the nucleus, because together they weigh less than the mass that it excludes.
+  const rarest = largest + temperature * Math.log((1 - topP) / logits.length);
   const candidates: { readonly id: number; readonly weight: number }[] = [];
-  for (const [id, weight] of weights.entries()) if (weight >= rarest) candidates.push({ id, weight });
+  let total = 0;
+  for (let id = 0; id < logits.length; id++) {
+    const logit = logits[id] ?? 0;
+    const weight = Math.exp((logit - largest) / temperature);
+    total += weight;
+    if (logit >= rarest) candidates.push({ id, weight });
+  }
   if (topP < 1) candidates.sort((a, b) => b.weight - a.weight);
   let kept = 0;
   let size = 0;

@@ -21,9 +21,16 @@ const repeatable =
 /** Shorter responses are labels, between which a bias would choose unfairly. */
 const minResponseTokens = 8;
 /** Shorter prompts are questions, with nothing to summarise. */
-const minPromptTokens = 64;
-/** JSON rightly repeats its keys. */
-const jsonMarks = /[{}]|":|\["/u;
+export const minPromptTokens = 64;
+
+/** JSON rightly repeats its keys, and code its lines. */
+export const isProse = (text: string): boolean => !/[{}]|":|\["/u.test(text);
+
+export function restatesInProse(prompt: readonly number[], written: readonly number[], tokenizer: Decoder): boolean {
+  if (prompt.length < minPromptTokens || written.length < minResponseTokens) return false;
+  const restates = restatedShare(new Set(prompt), written) >= minRestatedShare;
+  return restates && isProse(tokenizer.decode(written.slice(-penaltyWindow)));
+}
 
 /** True for a token that begins a word. Numbers, punctuation and the later parts of a word are never penalised. */
 function isPenalised(id: number, tokenizer: Decoder): boolean {
@@ -67,10 +74,7 @@ export function automaticAdjustment(
 ): Adjustment {
   const counts = countsOf(prompt);
   const adjust = summaryAdjustment(prompt, stopIds, tokenizer, counts);
-  const tokens = new Set(prompt);
   return (logits, written) => {
-    if (prompt.length < minPromptTokens || written.length < minResponseTokens) return;
-    if (restatedShare(tokens, written) < minRestatedShare) return;
-    if (!jsonMarks.test(tokenizer.decode(written.slice(-penaltyWindow)))) adjust(logits, written);
+    if (restatesInProse(prompt, written, tokenizer)) adjust(logits, written);
   };
 }

@@ -70,7 +70,11 @@ async function checkFinding(
   const isOfRelative = ({ isRelatives }: Claim): boolean => stated.isRelatives === false && isRelatives === true;
   // A mention that leaves the finding open does not outweigh one that contradicts it.
   const others = given.filter((claim) => !isOpposite(claim) && !isOfRelative(claim));
-  if (others.length === given.length || others.some(({ isDenied }) => isDenied === stated.isDenied || stated.isDenied === null)) return [];
+  if (
+    others.length === given.length ||
+    others.some(({ isDenied }) => isDenied === stated.isDenied || stated.isDenied === null)
+  )
+    return [];
   return [marked(given.some(isOpposite) ? 'denial' : 'relative', word)];
 }
 

@@ -71,7 +71,7 @@ export const synonymPatternOf = (word: string): RegExp | undefined =>
 /** Returns the patterns of the expressions in a text that include the character at an offset, such as "breath" in "short of breath". */
 export const synonymPatternsAt = (text: string, offset: number): readonly RegExp[] =>
   synonyms.filter((pattern) =>
-    text
-      .matchAll(new RegExp(pattern, 'gi'))
-      .some(({ 0: { length }, index }) => index <= offset && offset < index + length),
+    [...text.matchAll(new RegExp(pattern, 'gi'))].some(
+      ({ 0: { length }, index }) => index <= offset && offset < index + length,
+    ),
   );

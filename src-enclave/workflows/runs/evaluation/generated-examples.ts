@@ -6,16 +6,8 @@ import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { addedDetails } from '../../../ml/training/grounding/added-details.ts';
 import { checkResponse } from '../../../ml/training/grounding/check-response.ts';
 import { restatesInput } from '../../../ml/training/grounding/restating.ts';
-import { regenerateResponses, type Writer } from '../../../ml/training/generation/answers.ts';
-
-/** Removes the special tokens that a chat template puts around turns, such as <|im_start|>, <start_of_turn> and [INST]. */
-function withoutSpecial(input: string, { tokenizer }: Writer): string {
-  const spellings = tokenizer.specialIds.map((id) => tokenizer.decode([id], { keepSpecial: true }));
-  return spellings
-    .reduce((text, spelling) => (spelling === '' ? text : text.replaceAll(spelling, '\n')), input)
-    .replaceAll(/\n\s*\n/gu, '\n')
-    .trim();
-}
+import { regenerateResponses } from '../../../ml/training/generation/answers.ts';
+import { withoutSpecial, type Writer } from '../../../ml/training/generation/drafts.ts';
 
 /** Generates the responses and redacts identifiers in all texts. @param isPublic True for public data, which is not redacted. */
 export async function shownAnswers(
@@ -28,7 +20,7 @@ export async function shownAnswers(
   const isRestated = restatesInput(texts);
   const answers: ShownAnswer[] = [];
   for (const row of await regenerateResponses(writer, texts, { signal })) {
-    const [input, written] = [shown(withoutSpecial(row.input, writer)), shown(row.written)];
+    const [input, written] = [shown(withoutSpecial(row.input, writer.tokenizer)), shown(row.written)];
     const checked = isRestated
       ? await checkResponse(written, input)
       : { statements: [], unsupported: addedDetails(written, input) };

@@ -11,12 +11,8 @@ import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { evenlySpread } from '../../../ml/training/evaluation/evaluation.ts';
-import {
-  regenerateResponses,
-  maxPromptTokens,
-  type ProgressOptions,
-  type Writer,
-} from '../../../ml/training/generation/answers.ts';
+import { regenerateResponses } from '../../../ml/training/generation/answers.ts';
+import { maxPromptTokens, type ProgressOptions, type Writer } from '../../../ml/training/generation/drafts.ts';
 import type { Answered, Trivial } from '../../../ml/training/evaluation/generation-metrics.ts';
 import { normaliseAnswer } from '../../../ml/training/evaluation/text-metrics.ts';
 import { restatesInput } from '../../../ml/training/grounding/restating.ts';

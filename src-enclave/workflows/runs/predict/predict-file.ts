@@ -41,7 +41,7 @@ import { openTable, type Counted, type TablePlace, type UnfinishedTable } from '
 import { countLabels } from './label-lines.ts';
 import { countValues } from '../fields/form-lines.ts';
 import { patientNotes, patientWriter } from '../fields/patient-table.ts';
-import { generationBatchSize } from '../../../ml/training/generation/answers.ts';
+import { generationBatchSize } from '../../../ml/training/generation/drafts.ts';
 
 /** The size limits of a chunk, which bound the work lost in an interruption: a few seconds with the built-in model. */
 const maxChunkRows = 128;

@@ -9,7 +9,7 @@ import { defaultBatchSize } from '../../../common/options/default-hyperparameter
 import { isGenerative, generatesText } from '../../../common/schemas/tasks/index.ts';
 import { planEvaluation } from '../../../ml/training/batching/batches.ts';
 import { startBeyond } from '../../../ml/training/batching/long-text.ts';
-import { generationBatchSize } from '../../../ml/training/generation/answers.ts';
+import { generationBatchSize } from '../../../ml/training/generation/drafts.ts';
 import { encodeExamples, kindOf } from '../../../ml/tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../../ml/tasks/task-kind.ts';
 import { checkIfRestated } from './check-if-restated.ts';

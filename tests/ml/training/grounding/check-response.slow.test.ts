@@ -46,10 +46,10 @@ const changedDetails = readFileSync(new URL('changed-details.tsv', import.meta.u
   .split('\n')
   .map((line) => line.replaceAll(String.raw`\n`, '\n').split('\t'));
 
-it.concurrent.for(changedDetails)('%j → %j', async ([input = '', wanted = ''], context) => {
+it.each(changedDetails)('%j → %j', async (input = '', wanted = '') => {
   const written = wanted.replaceAll(/[«»]/g, '');
   const parts = partsOf({ written, ...(await checkResponse(written, input)) });
-  context.expect(parts.map(({ text, kind }) => (kind ? `«${text}»` : text)).join('')).toBe(wanted);
+  expect(parts.map(({ text, kind }) => (kind ? `«${text}»` : text)).join('')).toBe(wanted);
 });
 
 it('gives each statement its source, in which a question keeps its reply', async () => {

@@ -1,0 +1,98 @@
+// A flawed summary is replaced by a better draft. A scripted model stands in for a decoder, with one token for each word.
+
+import { expect, it } from 'vitest';
+import { ModelDefinition } from '../../../src-enclave/ml/model/model-definition.ts';
+import { tokenizerFromJson } from '../../../src-enclave/ml/model/tokenizer/load.ts';
+import { streamAnswer, writeAnswers } from '../../../src-enclave/ml/training/generation/answers.ts';
+import type { Writer } from '../../../src-enclave/ml/training/generation/drafts.ts';
+import { greedy } from '../../../src-enclave/ml/training/generation/sampling.ts';
+import { goldenJson } from '../../support/golden.ts';
+import { openGolden } from '../../support/golden-models.ts';
+import { languageModel, lora } from './tiny-models.ts';
+
+const base = tokenizerFromJson(goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'), 'tiny', 1280);
+const right = 'She takes ramipril 5 mg daily for her blood pressure.';
+const wrong = right.replace('5', '40');
+const letter = `${'We saw her in our clinic today. '.repeat(8)}${right} She takes atorvastatin 40 mg.`;
+
+/** The model continues one of its responses. Where they part, it slightly prefers the first. */
+function scripted(responses: readonly string[], decoding: Writer['decoding'], input = letter) {
+  const checkpoint = openGolden('qwen2');
+  const words = ['', ...new Set([input, ...responses].flatMap((text) => text.split(' ')))];
+  const config = { ...checkpoint.config, maxPositions: 1000, vocabSize: words.length, eosTokenIds: [0] };
+  checkpoint.close();
+  const idsOf = (text: string): readonly number[] => text.split(' ').map((word) => words.indexOf(word));
+  const prompt = idsOf(input);
+  const logitsAfter = (written: readonly number[]): readonly number[] => {
+    const fitting = responses.map(idsOf).filter((ids) => written.every((id, at) => ids[at] === id));
+    const next = fitting.map((ids) => ids[written.length] ?? 0);
+    return words.map((_, id) => (id === next[0] ? 100.1 : next.includes(id) ? 100 : 0));
+  };
+  const batchSizes: number[] = [];
+  const generator: Writer['session']['generator'] = {
+    async *generate(prompts, _parameters, { maxNewTokens }, _signal, choose) {
+      batchSizes.push(prompts.length);
+      const written = prompts.map((ids) => ids.slice(prompt.length));
+      for (let step = 0; step < maxNewTokens; step++) {
+        const next = await choose?.(Float32Array.from(written.flatMap(logitsAfter)));
+        if (!next) return;
+        for (const [row, id] of next.entries()) if (id !== null) written[row]?.push(id);
+        yield next;
+      }
+    },
+  };
+  const writer: Writer = {
+    session: {
+      definition: new ModelDefinition(config, lora, languageModel),
+      generator,
+      predictor: () => () => Promise.reject(new Error('Generation does not predict.')),
+    },
+    tokenizer: {
+      ...base,
+      specialIds: [],
+      chat: () => ({ ...base.chat(), endId: 0 }),
+      decode: (ids) => ids.map((id) => words[id]).join(' '),
+    },
+    parameters: new Float32Array(),
+    decoding,
+  };
+  const asked = { ids: prompt, typeIds: [], target: { kind: 'completion', start: prompt.length } } as const;
+  const streamed = async (): Promise<readonly string[]> =>
+    await Array.fromAsync(streamAnswer(writer, asked, { maxNewTokens: 200, sampling: greedy, seed: 7 }));
+  return {
+    batchSizes,
+    streamed,
+    answers: async (count = 1) =>
+      await writeAnswers(
+        writer,
+        Array.from({ length: count }, () => asked),
+        200,
+      ),
+  };
+}
+
+it('replaces a summary with a wrong dose, in the same way alone, in a batch and in a stream', async () => {
+  expect(await scripted([wrong, right], 'auto').answers()).toEqual([{ answer: wrong }]);
+  const model = scripted([wrong, right], 'drafts');
+  expect(await model.answers()).toEqual([{ answer: right }]);
+  expect(await model.answers(2)).toEqual([{ answer: right }, { answer: right }]);
+  expect(await model.streamed()).toEqual([right]);
+});
+
+it('drafts nothing more for a supported summary', async () => {
+  const model = scripted([right, wrong], 'drafts');
+  expect(await model.answers()).toEqual([{ answer: right }]);
+  expect(model.batchSizes).toEqual([1]);
+});
+
+it('replaces a summary that loops by one that ends', async () => {
+  const loop = Array.from({ length: 15 }, () => right).join(' ');
+  expect(await scripted([loop, right], 'drafts').answers()).toEqual([{ answer: right }]);
+});
+
+it('streams an answer to a question word by word, and stops it at a loop without showing the repeats', async () => {
+  const model = scripted([Array.from({ length: 15 }, () => right).join(' ')], 'drafts', 'What does she take?');
+  const pieces = await model.streamed();
+  expect([pieces.length, pieces.join('')]).toEqual([right.split(' ').length, right]);
+  expect(await model.answers()).toEqual([{ answer: `${right}…`, unfinished: 'loop' }]);
+});
