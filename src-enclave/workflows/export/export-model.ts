@@ -143,7 +143,7 @@ function commonCautions({ sidecar }: Trained, precision: Precision): readonly st
   return [
     ...(sidecar?.decoding
       ? [
-          'Cloister decodes this model’s summaries with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ, and long ones may repeat themselves.',
+          'Cloister decodes this model’s summaries with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ. A merged GGUF file sets a simpler penalty, which also applies to digits, so check the numbers in its responses. Without a penalty, long responses may repeat themselves.',
         ]
       : []),
     ...(sidecar?.masking

@@ -139,6 +139,14 @@ function gemmaNorm(name: string, values: Float32Array, config: LlamaConfig): Flo
   return values.map((value) => (value + 1) * factor);
 }
 
+/**
+ * Stands in for Cloister's decoding, without which a small model's summaries loop. It was chosen on held-out conversations
+ * (docs/reference/note-study.md). A stronger one makes the model leave its input.
+ */
+const repeatPenalty = { factor: 1.1, tokens: 64 };
+
+const penaltyOf = ({ sidecar }: ExportJob['trained']): number => (sidecar?.decoding ? repeatPenalty.factor : 1);
+
 /** Exports the merged model as a GGUF file with a Modelfile. @throws Failure option-invalid if the format cannot hold the model. */
 export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported {
   const { checkpoint } = trained;
@@ -160,6 +168,10 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
     'general.name': `${checkpoint.name}${swallowsSpace(checkpoint) ? ' (phi3)' : ''}`,
     'general.file_type': fileTypes[precision],
     'general.quantization_version': 2,
+    // llama.cpp samples with these unless a flag or a request sets others (`common_init_sampler_from_model` in common/common.cpp).
+    'general.sampling.temp': { float: 0 },
+    'general.sampling.penalty_repeat': { float: penaltyOf(trained) },
+    'general.sampling.penalty_last_n': repeatPenalty.tokens,
     ...Object.fromEntries(own.map(([key, value]) => [`${architecture}.${key}`, value])),
     ...vocabularyKeys(checkpoint, template),
   };
@@ -169,7 +181,8 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
     `FROM "./${model}"`,
     `TEMPLATE """${ollamaTemplate(template)}"""`,
     'PARAMETER temperature 0',
-    'PARAMETER repeat_penalty 1',
+    `PARAMETER repeat_penalty ${penaltyOf(trained)}`,
+    `PARAMETER repeat_last_n ${repeatPenalty.tokens}`,
     `PARAMETER num_ctx ${Math.min(config.maxPositions, maxOllamaContext)}`,
   ];
   return {
@@ -180,7 +193,10 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
     ],
     loading: [
       'The file includes the chat template that the model was trained with. To serve it locally with llama.cpp:',
-      ...codeBlock('sh', `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0`),
+      ...codeBlock(
+        'sh',
+        `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0 --repeat-penalty ${penaltyOf(trained)}`,
+      ),
       'To run it with Ollama:',
       ...codeBlock('sh', `ollama create my-model -f "${nameOf('Modelfile')}"`, 'ollama run my-model'),
     ],

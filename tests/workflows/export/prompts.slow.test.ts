@@ -111,6 +111,18 @@ it.each([
   expect(modelfile.includes('{{ template "trim" .Content }}')).toBe(trims);
 });
 
+it.each([
+  ['drafts', '1.1'],
+  [undefined, '1'],
+] as const)('a GGUF export of a model with the decoding %s has a repeat penalty of %s', async (decoding, penalty) => {
+  const adapter = await trainedModel('qwen3', { sidecar: { task: 'chat', ...(decoding && { decoding }) } });
+  const folder = await exported(adapter, { format: 'gguf' });
+  expect(readFileSync(join(folder, 'Modelfile'), 'utf8')).toContain(`repeat_penalty ${penalty}\n`);
+  const [file, key] = [readFileSync(join(folder, 'model.gguf')), 'general.sampling.penalty_repeat'];
+  // A key is followed by four bytes for the type of its value.
+  expect(file.readFloatLE(file.indexOf(key) + key.length + 4)).toBeCloseTo(Number(penalty));
+});
+
 it('a model that continues plain text gets no chat markup', async () => {
   const trained = await opened({ adapter: await trainedModel('llama_rope3', { sidecar: { task: 'pretraining' } }) });
   const { jinja, start } = trainedTemplate(trained);
