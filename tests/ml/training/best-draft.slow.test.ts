@@ -57,8 +57,12 @@ function scripted(responses: readonly string[], decoding: Writer['decoding'], in
     decoding,
   };
   const asked = { ids: prompt, typeIds: [], target: { kind: 'completion', start: prompt.length } } as const;
-  const streamed = async (): Promise<readonly string[]> =>
-    await Array.fromAsync(streamAnswer(writer, asked, { maxNewTokens: 200, sampling: greedy, seed: 7 }));
+  const streamed = async (): Promise<readonly string[]> => {
+    const pieces: string[] = [];
+    for await (const piece of streamAnswer(writer, asked, { maxNewTokens: 200, sampling: greedy, seed: 7 }))
+      pieces.push(piece);
+    return pieces;
+  };
   return {
     batchSizes,
     streamed,
