@@ -38,7 +38,7 @@ test('every key of the report texts appears in the reports’ source code', () =
   const files = globSync(join(import.meta.dirname, '../../../src-enclave/reports/**/*.ts'));
   const named = new Set(files.flatMap((file) => readFileSync(file, 'utf8').split(/\W+/)));
   // These groups are indexed by a value whose type is defined outside the reports.
-  const indexed = /^(?:run\.plan\.masks|paper\.methods\.split|paper\.models)\./;
+  const indexed = /^(?:run\.plan\.masks|paper\.methods\.(?:split|decoding)|paper\.models)\./;
   const { report, colleaguesPage, paper } = sharedEn;
   const keys = leaves({ run: report, colleaguesPage, paper }).map(([key]) => key.replace(/_(?:one|other)$/, ''));
   expect(keys.filter((key) => !indexed.test(key) && !named.has(key.replace(/.*\./, '')))).toEqual([]);

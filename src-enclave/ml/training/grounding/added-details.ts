@@ -16,7 +16,7 @@ function isMedicine(word: string): boolean {
 }
 
 /** Returns the names of people, places and medicines that the input lacks. */
-export function addedNames(answer: string, input: string): readonly Unsupported[] {
+function addedNames(answer: string, input: string): readonly Unsupported[] {
   // A transcript may spell an abbreviation out, as in "M R I".
   const joined = input.replaceAll(/(?<=\b\p{Lu}) (?=\p{Lu}\b)/gu, '');
   const known = new Set(wordsIn(`${input} ${joined}`).map(([word]) => word.toLowerCase()));

@@ -7,12 +7,13 @@ import { isDenial } from '../assertion/assertion.ts';
 import { judgeIn } from '../assertion/judge.ts';
 import { hasDenialSign } from '../assertion/sentence.ts';
 import { layoutOf } from '../fields/layout.ts';
-import { addedNames, withoutOverlaps } from './added-details.ts';
+import { addedDetails, withoutOverlaps } from './added-details.ts';
 import { findDetails } from './details/find-details.ts';
 import { matchWords, sourceOf, type MatchedWord, type Mention } from './mentions.ts';
-import { isWithin, passagesOf, type Passage, type Word } from './passages.ts';
+import { isWithin, passagesOf, type Passage } from './passages.ts';
+import { checkQualifiers } from './qualifiers.ts';
 import { misplacedIn } from './subjects.ts';
-import { isBodyPart, type Qualifier } from './vocabulary.ts';
+import { isBodyPart } from './vocabulary.ts';
 
 /** What a text says of a finding. A member is null if the text leaves it open. */
 type Claim = { readonly isDenied: boolean | null; readonly isRelatives: boolean | null };
@@ -21,8 +22,6 @@ type ClaimReader = (mention: Mention) => Promise<Claim>;
 const open: Claim = { isDenied: null, isRelatives: null };
 /** A word that the input mentions more often than this is not compared, because one of its mentions nearly always agrees. */
 const maxMentions = 8;
-/** The number of words by which a side may stand apart from its finding. A relative applies to the whole passage. */
-const reach: Readonly<Record<Qualifier['kind'], number>> = { side: 3, relative: Infinity };
 
 const familyHistory = /\b(?:family|fhx?|familienanamnese)\b/i;
 
@@ -78,52 +77,6 @@ async function checkFinding(
   return [marked(given.some(isOpposite) ? 'denial' : 'relative', word)];
 }
 
-/** Returns the side or relative that is nearest to a word. One before the word wins, as in "left effusion and right pneumothorax". */
-function qualifierNear({ word, passage: { words } }: Mention, kind: Qualifier['kind']): Word | undefined {
-  const at = words.indexOf(word);
-  const isOfKind = ({ qualifier }: Word): boolean => qualifier?.kind === kind;
-  const [before, after] = [words.slice(Math.max(0, at - reach[kind]), at), words.slice(at + 1, at + 1 + reach[kind])];
-  return before.findLast(isOfKind) ?? after.find(isOfKind);
-}
-
-const valuesOf = (words: readonly (Word | undefined)[]): ReadonlySet<string> =>
-  new Set(words.flatMap((word) => word?.qualifier?.values ?? []));
-
-const refersBack = /^(?:[\p{L}_]+: |it|this|these|that|they|dies|er |es |sie )/iu;
-
-/**
- * Returns the sides or relatives that may apply to a mention: a near one, or else any in its passage. Those of the passages before and after
- * count too if the mention is in a dialogue, or refers back with a pronoun.
- */
-function qualifiersOf(mention: Mention, kind: Qualifier['kind'], input: readonly Passage[]): readonly Word[] {
-  const near = qualifierNear(mention, kind);
-  if (near !== undefined) return [near];
-  const { passage } = mention;
-  const isLinked = kind === 'relative' || passage.question !== null || refersBack.test(passage.text);
-  const steps = isLinked ? [0, -1, 1, -2, -3] : [0];
-  const ofPassage = (step: number) =>
-    input[input.indexOf(passage) + step]?.words.filter(({ qualifier }) => qualifier?.kind === kind) ?? [];
-  return steps.map(ofPassage).find(({ length }) => length > 0) ?? [];
-}
-
-/** Marks a finding's side or relative unless the input gives the finding the same one. */
-function checkQualifiers(
-  { word, mentions }: MatchedWord,
-  passage: Passage,
-  input: readonly Passage[],
-): readonly Unsupported[] {
-  return (['side', 'relative'] as const).flatMap((kind) => {
-    const stated = qualifierNear({ word, passage }, kind);
-    if (stated === undefined) return [];
-    const own = mentions.flatMap((mention) => qualifiersOf(mention, kind, input));
-    const given = valuesOf(mentions.length > 0 ? own : input.flatMap(({ words }) => words));
-    const values = [...valuesOf([stated])];
-    // "Bilateral" claims both sides, but "a parent" claims only one of two.
-    const isGiven = kind === 'side' ? values.every((one) => given.has(one)) : values.some((one) => given.has(one));
-    return isGiven ? [] : [marked(kind, stated)];
-  });
-}
-
 /** Blanks the reasoning before a response, which is not a statement about the patient. The offsets stay the same. */
 const withoutReasoning = (response: string): string =>
   response.replace(/^[^]*<\/think>/, (reasoning) => ' '.repeat(reasoning.length));
@@ -139,9 +92,10 @@ export async function checkResponse(whole: string, input: string): Promise<Check
   const read = { stated: claimsIn(response), given: claimsIn(input) };
   const details = findDetails(response).filter(({ claims }) => claims.length > 0);
   const misplaced = details.length > 0 ? await misplacedIn({ passages, details: findDetails(input) }) : () => [];
-  const marks: Unsupported[] = [];
+  // A detail's words, such as "PO", have been compared by their meaning.
   const isFree = (part: TextRange): boolean => !details.some((detail) => isWithin(part, detail));
-  marks.push(...addedNames(response, input).filter(isFree));
+  // This also covers the parts of a response that are no statement, such as its headings.
+  const marks = addedDetails(response, input).filter((mark) => mark.kind !== 'name' || isFree(mark));
   for (const [at, statement] of statements.entries()) {
     const [words = [], own] = [matched[at], details.filter((detail) => isWithin(detail, statement))];
     marks.push(

@@ -16,7 +16,7 @@ type Subject = {
   readonly words: readonly Word[];
   /** The words of its clause alone. */
   readonly own: readonly Word[];
-  /** The last of them before the detail, which tells the values in "Na 140 K 4.1" apart. */
+  /** The last of `words` before the detail, which tells the values in "Na 140 K 4.1" apart. */
   readonly nearest: Word | undefined;
   /** True if its own clause has a clinical word. */
   readonly isNamed: boolean;
@@ -80,8 +80,8 @@ const mayBeShared = ({ group }: Detail): boolean =>
   ['time', 'date', 'frequency', 'route', 'code', plainNumbers].includes(group);
 
 /**
- * Returns the details of a statement that the input has only beside another subject, or for whose subject it has another value.
- * @param matched The statement's words, with their mentions in the input.
+ * Returns a function that takes a statement, and its words with their mentions. It finds the details that the input lacks, has only beside
+ * another subject, or gives another value for this subject.
  */
 export async function misplacedIn(
   input: Text,
