@@ -26,6 +26,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     languages = [],
     cutOff = 0,
     looping = 0,
+    redrafted = 0,
     unsupported = 0,
     ...counts
   } = summary;
@@ -41,6 +42,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     languages: languages.join(', '),
     cutOff,
     looping,
+    redrafted,
     unsupported,
     known,
     given,
@@ -62,6 +64,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
       ...when(truncated > 0, 'truncated'),
       ...when(cutOff > 0, 'cutOff'),
       ...when(looping > 0, 'looping'),
+      ...when(redrafted > 0, 'redrafted'),
       ...when(unsupported > 0, 'unsupported'),
       ...when(withoutText > 0, 'withoutText'),
     ],

@@ -49,6 +49,8 @@ const chatReplySchema = z.object({
   response: z.string(),
   /** True if the token limit ended the response. */
   isCut: z.boolean(),
+  /** Set if the response replaces a flawed draft. */
+  isRedrafted: z.literal(true).optional(),
   /** The user's message as the model read it, after redaction. */
   read: z.string(),
   checked: checkedResponseSchema.optional(),

@@ -68,6 +68,8 @@ export type Answer =
       readonly kind: 'written';
       readonly answer: string;
       readonly unfinished?: Unfinished | undefined;
+      /** Set if the response replaces a draft that looped or had a mark. */
+      readonly isRedrafted?: true | undefined;
       /** Absent if the response is not expected to follow from its input. */
       readonly checked?: CheckedResponse | undefined;
     };

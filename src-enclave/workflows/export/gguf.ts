@@ -1,6 +1,7 @@
 // Exports a decoder for llama.cpp and Ollama, either merged into one GGUF file or as a separate LoRA. Keys and tensors match what
 // llama.cpp's converters write (its conversion folder, convert_lora_to_gguf.py) and its loaders read (src/models, src/llama-adapter.cpp).
 
+import { responseLimit } from '../../ml/training/generation/response-length.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { elementCount } from '../../common/base/named-tensors.ts';
 import { loraNames, selectLoraTargets } from '../../ml/model/adapters/lora.ts';
@@ -177,12 +178,14 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
   };
   const tensors = [...positions.tensors, ...weights].map((tensor) => stored(tensor, precision));
   const model = nameOf('model.gguf');
+  const limit = responseLimit(trained.sidecar);
   const modelfile = [
     `FROM "./${model}"`,
     `TEMPLATE """${ollamaTemplate(template)}"""`,
     'PARAMETER temperature 0',
     `PARAMETER repeat_penalty ${penaltyOf(trained)}`,
     `PARAMETER repeat_last_n ${repeatPenalty.tokens}`,
+    `PARAMETER num_predict ${limit}`,
     `PARAMETER num_ctx ${Math.min(config.maxPositions, maxOllamaContext)}`,
   ];
   return {
@@ -195,7 +198,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
       'The file includes the chat template that the model was trained with. To serve it locally with llama.cpp:',
       ...codeBlock(
         'sh',
-        `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0 --repeat-penalty ${penaltyOf(trained)}`,
+        `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0 --repeat-penalty ${penaltyOf(trained)} --predict ${limit}`,
       ),
       'To run it with Ollama:',
       ...codeBlock('sh', `ollama create my-model -f "${nameOf('Modelfile')}"`, 'ollama run my-model'),

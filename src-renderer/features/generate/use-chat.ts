@@ -12,7 +12,7 @@ type Side = (typeof sides)[number];
 
 type Response = {
   readonly text: string;
-  readonly state: 'waiting' | 'writing' | 'done' | 'cut' | 'stopped';
+  readonly state: 'waiting' | 'writing' | 'done' | 'cut' | 'redrafted' | 'stopped';
   readonly checked?: CheckedResponse | undefined;
 };
 /** `read` is the message after redaction. */
@@ -51,10 +51,10 @@ export function useChat(tried: TriedModel) {
         if (written.request === request) show({ [side]: { text: written.response, state: 'writing' } });
       });
       show({ [side]: { text: '', state: 'writing' } });
-      const { response, isCut, read, checked } = await api.models
+      const { response, isCut, isRedrafted, read, checked } = await api.models
         .chat({ ...tried, request, side, earlier, text })
         .finally(unlisten);
-      show({ read, [side]: { text: response, state: isCut ? 'cut' : 'done', checked } });
+      show({ read, [side]: { text: response, state: isCut ? 'cut' : isRedrafted ? 'redrafted' : 'done', checked } });
     };
     setFailure(null);
     setWriting(true);

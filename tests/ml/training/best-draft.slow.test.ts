@@ -13,6 +13,7 @@ import { languageModel, lora } from './tiny-models.ts';
 const base = tokenizerFromJson(goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'), 'tiny', 1280);
 const right = 'She takes ramipril 5 mg daily for her blood pressure.';
 const wrong = right.replace('5', '40');
+const redrafted = { answer: right, isRedrafted: true };
 const letter = `${'We saw her in our clinic today. '.repeat(8)}${right} She takes atorvastatin 40 mg.`;
 
 /** The model continues one of its responses. Where they part, it slightly prefers the first. */
@@ -78,8 +79,8 @@ function scripted(responses: readonly string[], decoding: Writer['decoding'], in
 it('replaces a summary with a wrong dose, in the same way alone, in a batch and in a stream', async () => {
   expect(await scripted([wrong, right], 'auto').answers()).toEqual([{ answer: wrong }]);
   const model = scripted([wrong, right], 'drafts');
-  expect(await model.answers()).toEqual([{ answer: right }]);
-  expect(await model.answers(2)).toEqual([{ answer: right }, { answer: right }]);
+  expect(await model.answers()).toEqual([redrafted]);
+  expect(await model.answers(2)).toEqual([redrafted, redrafted]);
   expect(await model.streamed()).toEqual([right]);
 });
 
@@ -91,7 +92,7 @@ it('drafts nothing more for a supported summary', async () => {
 
 it('replaces a summary that loops by one that ends', async () => {
   const loop = Array.from({ length: 15 }, () => right).join(' ');
-  expect(await scripted([loop, right], 'drafts').answers()).toEqual([{ answer: right }]);
+  expect(await scripted([loop, right], 'drafts').answers()).toEqual([redrafted]);
 });
 
 it('streams an answer to a question word by word, and stops it at a loop without showing the repeats', async () => {

@@ -15,7 +15,7 @@ import {
 import { unsupportedWarnings } from '../../../src-enclave/workflows/runs/plan/run-warnings.ts';
 import { predictTexts } from '../../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
-import { tableFor } from '../../../src-enclave/workflows/runs/predict/table-lines.ts';
+import { notesOn, noteText, tableFor } from '../../../src-enclave/workflows/runs/predict/table-lines.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
 
@@ -126,4 +126,10 @@ it('leaves the system prompt out of the response that copies the input', async (
   const examples = [{ row: 0, first, second: null, label: null, answer: response }];
   const texts = await textsToAnswer(dataset, examples, { ...model, definition: model.session.definition }, model, 1);
   expect(texts.map(({ trivial }) => trivial?.copy)).toEqual([report]);
+});
+
+it('a table says that a response replaces a flawed draft', async () => {
+  const [said] = await predictTexts(await scriptedModel(), [{ text: 'What is an effusion?', pair: null }]);
+  if (said?.kind !== 'written') throw new TypeError('no response');
+  expect(noteText(notesOn({ ...said, isRedrafted: true }), 'en')).toMatch(/^replaces a flawed first draft/);
 });

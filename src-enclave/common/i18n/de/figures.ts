@@ -174,6 +174,8 @@ export const predicted = {
   cutOff: 'Antworten, die am Token-Limit abgeschnitten wurden: {{cutOff}}. Sie sind in der Ausgabe markiert.',
   unsupported:
     'Antworten mit Angaben, die ihre Eingabe nicht belegt: {{unsupported}}. Sie sind in der Ausgabe markiert. Auch unmarkierte Antworten können falsch sein.',
+  redrafted:
+    'Antworten, die einen fehlerhaften ersten Entwurf ersetzen und oft selbst falsch sind: {{redrafted}}. Sie sind in der Ausgabe markiert.',
   looping:
     'Antworten, die wegen ständiger Wiederholung abgebrochen wurden: {{looping}}. Sie sind in der Ausgabe markiert.',
   unlikeTraining:
@@ -205,6 +207,7 @@ export const table = {
   noSource: 'keine Quelle gefunden',
   unfinished: {
     limit: 'die Antwort wurde am Token-Limit abgeschnitten',
+    redrafted: 'ersetzt einen fehlerhaften ersten Entwurf, daher genau prüfen',
     loop: 'die Antwort wurde wegen ständiger Wiederholung abgebrochen',
   },
   unlike: {

@@ -174,6 +174,8 @@ export const predicted = {
   cutOff: 'Responses cut off at the token limit: {{cutOff}}. They are marked in the output.',
   unsupported:
     'Responses with details that their input does not support: {{unsupported}}. They are marked in the output. Unmarked responses can be wrong too.',
+  redrafted:
+    'Responses that replace a flawed first draft, and are often wrong too: {{redrafted}}. They are marked in the output.',
   looping: 'Responses stopped because they kept repeating themselves: {{looping}}. They are marked in the output.',
   unlikeTraining:
     'Texts that are unlike the training texts, so that their predictions may be unreliable: {{unlikeTraining}}.',
@@ -205,6 +207,7 @@ export const table = {
   noSource: 'no source found',
   unfinished: {
     limit: 'the response was cut off at the token limit',
+    redrafted: 'replaces a flawed first draft, so check it closely',
     loop: 'the response was stopped because it kept repeating itself',
   },
   unlike: {

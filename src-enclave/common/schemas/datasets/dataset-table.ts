@@ -59,6 +59,7 @@ export const predictionNotesSchema = z.array(
     'language',
     'limit',
     'loop',
+    'redrafted',
     'unsupported',
   ]),
 );

@@ -104,6 +104,8 @@ export const tallySchema = z.object({
   /** The numbers of generated responses that reached their token limit, and that kept repeating themselves. Absent if there are none. */
   cutOff: count.optional(),
   looping: count.optional(),
+  /** The number of generated responses that replace a flawed draft. Absent if there are none. */
+  redrafted: count.optional(),
   /** The number of generated responses with words that their input does not support. Absent if there are none. */
   unsupported: count.optional(),
   /** For a form, the number of values that are marked for review. */

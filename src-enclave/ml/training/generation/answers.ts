@@ -22,6 +22,7 @@ import {
 } from './drafts.ts';
 import { settledPart, withoutRepeats } from './repeats.ts';
 import { defaultResponseTokens } from './response-length.ts';
+import { greedy } from './sampling.ts';
 
 /**
  * Plain text has no reference response. The prompt is its first half, up to `after` tokens, and the model continues it for `tokens` tokens.
@@ -46,8 +47,13 @@ function finalPartOf(writer: Writer, draft: Draft): string {
   return writer.decoding === 'drafts' ? withoutRepeats(settledPart(text), draft.input()) : text;
 }
 
-/** `unfinished` is null if the response has ended. */
-export type Streamed = { readonly response: string; readonly unfinished: Unfinished | null };
+export type Streamed = {
+  readonly response: string;
+  /** Null if the response has ended. */
+  readonly unfinished: Unfinished | null;
+  /** True if it replaces a flawed draft. Such a response is often wrong too, but in ways that the marks miss. */
+  readonly isRedrafted: boolean;
+};
 
 /**
  * Streams one response as it is generated. The pieces concatenate to the whole text. A summary that may be replaced comes in one piece.
@@ -79,7 +85,7 @@ export async function* streamAnswer(
   const [best = first] = await bestDrafts(writer, [first], { signal });
   const rest = responseOf(writer, best).slice(shown.length);
   if (rest !== '') yield rest;
-  return { response: shown + rest, unfinished: whyUnfinished(best) };
+  return { response: shown + rest, unfinished: whyUnfinished(best), isRedrafted: best !== first };
 }
 
 async function answersTo(
@@ -99,12 +105,13 @@ export async function writeAnswers(
   asked: readonly EncodedText[],
   maxNewTokens: number,
   signal?: AbortSignal,
-): Promise<readonly { readonly answer: string; readonly unfinished?: Unfinished }[]> {
+): Promise<readonly { readonly answer: string; readonly unfinished?: Unfinished; readonly isRedrafted?: true }[]> {
   const prompts = asked.map((text) => promptOf(writer, text));
   return (await answersTo(writer, prompts, maxNewTokens, { signal })).map((draft) => {
     const answer = responseOf(writer, draft);
     const unfinished = whyUnfinished(draft);
-    return unfinished === null ? { answer } : { answer: `${answer}…`, unfinished };
+    if (unfinished !== null) return { answer: `${answer}…`, unfinished };
+    return draft.draws.sampling === greedy ? { answer } : { answer, isRedrafted: true };
   });
 }
 

@@ -88,8 +88,15 @@ export function plainPrediction(prediction: Prediction, labels: readonly string[
       };
     }
     case 'written': {
-      const { kind, answer, unfinished, checked } = prediction;
-      return { kind, answer, ...(unfinished && { unfinished }), ...checked, ...notes };
+      const { kind, answer, unfinished, isRedrafted, checked } = prediction;
+      return {
+        kind,
+        answer,
+        ...(unfinished && { unfinished }),
+        ...(isRedrafted && { isRedrafted }),
+        ...checked,
+        ...notes,
+      };
     }
   }
 }

@@ -47,7 +47,14 @@ export async function chat(
       const whole = response.trimEnd();
       const checked = await checkIfRestated(model, whole, prompt);
       const read = messagesIn(prompt).at(-1)?.content ?? '';
-      return { response: whole, isCut: value.unfinished !== null, read, ...(checked && { checked }) };
+      const { unfinished, isRedrafted } = value;
+      return {
+        response: whole,
+        isCut: unfinished !== null,
+        ...(isRedrafted && { isRedrafted }),
+        read,
+        ...(checked && { checked }),
+      };
     }
     response += value;
     emit('models.writing', { request, response });

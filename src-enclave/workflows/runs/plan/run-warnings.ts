@@ -64,6 +64,9 @@ export const unfinishedWarnings: Readonly<Record<Unfinished, string>> = {
   loop: 'The response was stopped because it kept repeating itself.',
 };
 
+export const redraftedWarning =
+  'This response replaces a first draft that looped or had unsupported words. Check it closely, because it may be wrong without a mark.';
+
 /** @param positions The longest sequence that the model can read. */
 function truncationWarning({ data, recipe }: RunPlan, positions: number): RunWarning {
   const [{ truncated, train, validation, test }, { maxTokens, truncation, task }] = [data, recipe];

@@ -233,7 +233,8 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
     const total = prediction.unfinished === 'limit' ? 'cutOff' : 'looping';
     tally[total] = (tally[total] ?? 0) + 1;
   }
-  if (notesOn(prediction).includes('unsupported')) tally.unsupported = (tally.unsupported ?? 0) + 1;
+  for (const note of notesOn(prediction))
+    if (note === 'unsupported' || note === 'redrafted') tally[note] = (tally[note] ?? 0) + 1;
   if (prediction.kind !== 'label') return;
   const said = expectDefined(tally.labels[prediction.label], 'label');
   said.predicted += 1;

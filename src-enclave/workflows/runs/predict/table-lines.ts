@@ -55,9 +55,10 @@ export function notesOn(prediction: Prediction): Notes {
   const { isTruncated, unlikeTraining } = prediction.read;
   const isEmpty = prediction.kind === 'spans' && prediction.spans.length === 0;
   const first: Notes = isTruncated ? ['truncated'] : isEmpty ? ['noSpan'] : [];
-  const { unfinished, checked } = prediction.kind === 'written' ? prediction : {};
+  const { unfinished, isRedrafted, checked } = prediction.kind === 'written' ? prediction : {};
   const last: Notes = checked?.unsupported.length ? ['unsupported'] : [];
-  return [...first, unfinished, unlikeTraining, ...last].filter((note) => note !== undefined);
+  const drafted: Notes = isRedrafted ? ['redrafted'] : [];
+  return [...first, unfinished, ...drafted, unlikeTraining, ...last].filter((note) => note !== undefined);
 }
 
 export const noteText = (notes: Notes, language: ResultLanguage): string => sayRowNotes(notes, language).join(' / ');

@@ -44,6 +44,7 @@ export const generate: Translation<typeof english> = {
     waiting: 'Wartet …',
     writing: 'Schreibt …',
     cut: 'Abgeschnitten: zu lang oder wiederholt sich',
+    redrafted: 'Ersetzt einen fehlerhaften ersten Entwurf. Prüfen Sie die Antwort genau.',
     stopped: 'Vorzeitig gestoppt',
     tooLong: 'Das Gespräch ist für dieses Modell zu lang. Kürzen Sie die Nachricht oder beginnen Sie einen neuen Chat.',
   },

@@ -40,6 +40,7 @@ export const generate = {
     waiting: 'Waiting…',
     writing: 'Writing…',
     cut: 'Cut off: too long or repetitive',
+    redrafted: 'Replaces a flawed first draft. Check it closely.',
     stopped: 'Stopped early',
     tooLong: 'The conversation is too long for this model. Shorten the message or start a new chat.',
   },

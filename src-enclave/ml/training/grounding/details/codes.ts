@@ -36,16 +36,16 @@ function signedKeys(key: string, after: string): Pick<Detail, 'claims' | 'offers
 
 const asCode = { kind: 'number', group: 'code' } as const;
 
-function codeOf(text: string, match: RegExpExecArray): Detail {
+function codeOf(text: string, match: RegExpExecArray): readonly Detail[] {
   const { signed, name = signed ?? '', digits = '', part = '', next } = match.groups ?? {};
   const [{ start, end }, letters] = [rangeOf(match), name.toLowerCase()];
   const { claims, offers } = signedKeys(letters + digits + part, text.slice(end, end + 8));
-  // A tumour's stage "pT2a" supports "T2a" and "T2", and "L4/5" supports "L5".
+  // A tumour's stage "pT2a" supports "T2a" and "T2".
   const bare = name.replace(/^y?[cp](?=[TNM]$)/, '').toLowerCase();
   const vaguer = digits === '' ? [] : [bare + digits + part, bare + digits, digits];
-  if (next === undefined) return { ...asCode, start, end, claims, offers: [...offers, ...vaguer] };
-  const level = `${letters}${digits}/${next}`;
-  return { ...asCode, start, end, claims: [level], offers: [level, ...vaguer, letters + next] };
+  const own = { ...asCode, start, end, claims, offers: [...offers, ...vaguer] };
+  // "L4/5" names L5 too.
+  return next === undefined ? [own] : [own, { ...own, claims: [letters + next], offers: [letters + next] }];
 }
 
 /** Returns what may be a code, as "B twelve" and "B 12" may be B12, and the abbreviations that have no sign. */
@@ -59,8 +59,6 @@ function possibleCodesIn(text: string): readonly Detail[] {
   });
 }
 
-export function codesIn(whole: string): readonly Detail[] {
-  // "L4-L5" is "L4/5", and both have the same length with the space.
-  const text = whole.replaceAll(/\b([CTL])(\d\d?)[-/]\1(\d\d?)\b/g, ' $1$2/$3');
-  return [...Array.from(text.matchAll(code), (match) => codeOf(text, match)), ...possibleCodesIn(text)];
+export function codesIn(text: string): readonly Detail[] {
+  return [...[...text.matchAll(code)].flatMap((match) => codeOf(text, match)), ...possibleCodesIn(text)];
 }
