@@ -155,6 +155,9 @@ function GeneratedTexts({
           <section key={id} className="stack" aria-label={title}>
             <h3 className="med">{title}</h3>
             <CheckedText text={text === '' ? t('models.trying.nothingWritten') : text} checked={checked} />
+            {id === 'adapter' && answers.isRedrafted ? (
+              <span className="xs t2">{t('generate.chat.redrafted')}</span>
+            ) : null}
           </section>
         ))}
       </div>

@@ -44,8 +44,15 @@ const tryItSchema = z.object({
   adapter: z.array(z.number()),
   /** The adapter's predicted label. It follows the threshold, so it is not always the most probable one. Null for a generative model. */
   said: label.nullable(),
-  /** The responses of the base model and the adapter, for a generative model. There are no labels in that case. `checked` is about the adapter's. */
-  answers: z.object({ base: z.string(), adapter: z.string(), checked: checkedResponseSchema.optional() }).nullable(),
+  /** The responses of the base model and the adapter, for a generative model. There are no labels in that case. The rest is about the adapter's. */
+  answers: z
+    .object({
+      base: z.string(),
+      adapter: z.string(),
+      checked: checkedResponseSchema.optional(),
+      isRedrafted: z.literal(true).optional(),
+    })
+    .nullable(),
   /** The positive label of a binary classifier, and the probability from which it is predicted. */
   finding: z.object({ label, threshold: z.number() }).optional(),
   /** The threshold of each label of a multi-label model, whose probabilities need not add up to 1. */

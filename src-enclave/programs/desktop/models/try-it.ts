@@ -52,7 +52,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
     said: adapter.kind === 'label' ? (model.labels[adapter.label] ?? null) : null,
     answers:
       base?.kind === 'written' && adapter.kind === 'written'
-        ? { base: base.answer, adapter: adapter.answer, checked: adapter.checked }
+        ? { base: base.answer, adapter: adapter.answer, checked: adapter.checked, isRedrafted: adapter.isRedrafted }
         : null,
     passage: adapter.kind === 'label' && encoded.windows !== undefined ? adapter.passage.text : '',
     ...(finding && { finding: { label: model.labels[finding.label] ?? '', threshold: finding.threshold } }),
