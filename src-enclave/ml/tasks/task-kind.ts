@@ -105,6 +105,6 @@ export type TaskKind = {
   ) => Decided;
   /** Returns a logit that gives this probability. Present if the task labels whole texts. */
   readonly logitOf?: (probability: number) => number;
-  /** Returns one prediction for each input in the batch. */
-  readonly predict: (model: TrainedModel, batch: readonly ReadCase[], signal?: AbortSignal) => Promise<Answer[]>;
+  /** Returns one prediction for each input in the batch. Absent for a generative task, which has generation/predict.ts. */
+  readonly predict?: (model: TrainedModel, batch: readonly ReadCase[], signal?: AbortSignal) => Promise<Answer[]>;
 };

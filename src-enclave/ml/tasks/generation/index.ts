@@ -3,8 +3,6 @@
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { isEncoder } from '../../model/config.ts';
-import { writeAnswers } from '../../training/generation/answers.ts';
-import { defaultResponseTokens } from '../../training/generation/response-length.ts';
 import type { TaskKind } from '../task-kind.ts';
 import { encodeAnswer, encodeConversation, encodePlainText } from './encode.ts';
 import { languageModelHead } from './head.ts';
@@ -16,17 +14,6 @@ const writing = (encode: TaskKind['encode']): TaskKind => ({
   },
   anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),
   ...languageModelHead,
-  predict: async (model, batch, signal) => {
-    const writer = { ...model, tokenizer: model.checkpoint.tokenizer() };
-    const room = model.maxNewTokens ?? (model.whole ? defaultResponseTokens : Math.floor(model.maxTokens / 2));
-    const written = await writeAnswers(
-      writer,
-      batch.map(({ encoded }) => encoded),
-      room,
-      signal,
-    );
-    return written.map((response) => ({ kind: 'written', ...response }));
-  },
 });
 
 export const generation = writing(encodeAnswer);

@@ -10,6 +10,7 @@ import { isGenerative, generatesText } from '../../../common/schemas/tasks/index
 import { planEvaluation } from '../../../ml/training/batching/batches.ts';
 import { startBeyond } from '../../../ml/training/batching/long-text.ts';
 import { generationBatchSize } from '../../../ml/training/generation/drafts.ts';
+import { predictResponses } from '../../../ml/tasks/generation/predict.ts';
 import { encodeExamples, kindOf } from '../../../ml/tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../../ml/tasks/task-kind.ts';
 import { checkIfRestated } from './check-if-restated.ts';
@@ -102,10 +103,11 @@ export async function answerCases(
   const short = read.filter(({ encoded }) => encoded.windows === undefined);
   const long = read.filter(({ encoded }) => encoded.windows !== undefined);
   const answers = new Map<ReadCase, Answer | undefined>();
+  const { predict = predictResponses } = kindOf(model.task);
   const together = generatesText(model) ? generationBatchSize : defaultBatchSize(model.task);
   for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTextsPerBatch)]) {
     throwIfCancelled(signal);
-    const answered = await kindOf(model.task).predict(model, batch, signal);
+    const answered = await predict(model, batch, signal);
     for (const [row, one] of batch.entries()) answers.set(one, await withCheck(model, one, answered[row]));
   }
   return all.map((one) => (one.kind === 'read' ? { ...expectDefined(answers.get(one), 'answer'), read: one } : one));
