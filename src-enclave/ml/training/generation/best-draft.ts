@@ -5,7 +5,7 @@
 import { meanOf } from '../../../common/base/sums.ts';
 import { rougeN } from '../evaluation/text-metrics.ts';
 import { complete, newDraft, responseOf, type Draft, type ProgressOptions, type Writer } from './drafts.ts';
-import { minPromptTokens, restatesInProse } from './summary-decoding.ts';
+import { minPromptTokens, restatingTest } from './summary-decoding.ts';
 
 const sampledDrafts = 5;
 const sampling = { temperature: 0.6, topP: 0.9 };
@@ -20,7 +20,7 @@ const decidingTokens = 32;
 export function mayBeReplaced({ decoding, tokenizer }: Writer, { prompt, ids, draws, state }: Draft): boolean {
   if (decoding !== 'drafts' || draws.sampling.temperature > 0 || ids.length > maxDraftTokens) return false;
   if (state === 'writing' && ids.length < decidingTokens) return prompt.length >= minPromptTokens;
-  return restatesInProse(prompt, ids.slice(0, decidingTokens), tokenizer);
+  return restatingTest(prompt, tokenizer)(ids.slice(0, decidingTokens));
 }
 
 async function marksOf(writer: Writer, draft: Draft): Promise<number> {

@@ -33,6 +33,7 @@ export type ProgressOptions = {
 const maxSplitPromptTokens = 8192;
 /** The number of responses that are generated in one batch, sharing each pass over the weights. */
 export const generationBatchSize = 16;
+
 /** Returns the maximum prompt length in tokens. Without gradients, a text needs about a quarter of the memory. */
 export function maxPromptTokens({ config, virtualTokens }: Pick<ModelDefinition, 'config' | 'virtualTokens'>): number {
   return Math.min(config.maxPositions - virtualTokens, tokensWithin(config, 4 * maxStepBytes), maxSplitPromptTokens);

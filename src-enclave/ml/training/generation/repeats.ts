@@ -1,9 +1,10 @@
 // Finds the statements that a response repeats, and removes them. A repeat stays if it may say something new, as "Once daily" does after a
 // second drug.
 
-import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
+import { withHeading } from '../../../common/notes/statements.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import { findDetails } from '../grounding/details/find-details.ts';
+import { separateStatementsOf } from '../grounding/passages.ts';
 import { qualifierOf } from '../grounding/vocabulary.ts';
 import { isProse } from './summary-decoding.ts';
 
@@ -21,8 +22,7 @@ const minOwnWords = 3;
 function saidIn(text: string): readonly Said[] {
   const said: Said[] = [];
   let relative = '';
-  for (const statement of statementsOf(text).toSorted((a, b) => a.start - b.start)) {
-    if (statement.start < (said.at(-1)?.end ?? 0)) continue;
+  for (const statement of separateStatementsOf(text)) {
     const words = withHeading(statement).toLowerCase();
     relative = words.match(/\p{L}+/gu)?.findLast((word) => qualifierOf(word)?.kind === 'relative') ?? relative;
     said.push({ start: statement.start, end: statement.end, words, key: `${relative}: ${words}` });

@@ -23,13 +23,18 @@ const minResponseTokens = 8;
 /** Shorter prompts are questions, with nothing to summarise. */
 export const minPromptTokens = 64;
 
-/** JSON rightly repeats its keys, and code its lines. */
+/** JSON rightly repeats its keys. */
 export const isProse = (text: string): boolean => !/[{}]|":|\["/u.test(text);
 
-export function restatesInProse(prompt: readonly number[], written: readonly number[], tokenizer: Decoder): boolean {
-  if (prompt.length < minPromptTokens || written.length < minResponseTokens) return false;
-  const restates = restatedShare(new Set(prompt), written) >= minRestatedShare;
-  return restates && isProse(tokenizer.decode(written.slice(-penaltyWindow)));
+/** Returns a test of whether a response is prose that restates this prompt. */
+export function restatingTest(prompt: readonly number[], tokenizer: Decoder): (written: readonly number[]) => boolean {
+  const tokens = new Set(prompt);
+  return (written) => {
+    if (prompt.length < minPromptTokens || written.length < minResponseTokens) return false;
+    return (
+      restatedShare(tokens, written) >= minRestatedShare && isProse(tokenizer.decode(written.slice(-penaltyWindow)))
+    );
+  };
 }
 
 /** True for a token that begins a word. Numbers, punctuation and the later parts of a word are never penalised. */
@@ -74,7 +79,8 @@ export function automaticAdjustment(
 ): Adjustment {
   const counts = countsOf(prompt);
   const adjust = summaryAdjustment(prompt, stopIds, tokenizer, counts);
+  const restates = restatingTest(prompt, tokenizer);
   return (logits, written) => {
-    if (restatesInProse(prompt, written, tokenizer)) adjust(logits, written);
+    if (restates(written)) adjust(logits, written);
   };
 }

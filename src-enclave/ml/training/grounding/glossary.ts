@@ -62,7 +62,7 @@ const synonyms = [
   'syncop|faint|pass(?:ed|ing) out',
   'tobacco|nonsmoker|smok|cigar',
   'tonsillectom|tonsils (?:\\w+ )?(?:removed|taken|out)',
-].map((expressions) => new RegExp(`\\b(?:${expressions})`, 'i'));
+].map((expressions) => new RegExp(`\\b(?:${expressions})`, 'gi'));
 
 /** Returns a pattern for the expressions that mean the same as a word, or undefined if the glossary lacks it. */
 export const synonymPatternOf = (word: string): RegExp | undefined =>
@@ -71,7 +71,5 @@ export const synonymPatternOf = (word: string): RegExp | undefined =>
 /** Returns the patterns of the expressions in a text that include the character at an offset, such as "breath" in "short of breath". */
 export const synonymPatternsAt = (text: string, offset: number): readonly RegExp[] =>
   synonyms.filter((pattern) =>
-    [...text.matchAll(new RegExp(pattern, 'gi'))].some(
-      ({ 0: { length }, index }) => index <= offset && offset < index + length,
-    ),
+    [...text.matchAll(pattern)].some(({ 0: { length }, index }) => index <= offset && offset < index + length),
   );

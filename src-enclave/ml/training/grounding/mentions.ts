@@ -32,7 +32,7 @@ function glossaryMentions(
 ): readonly Mention[] {
   return synonymPatternsAt(statement.text, stated.start - statement.start).flatMap((pattern) =>
     input.flatMap((passage) =>
-      [...passage.text.matchAll(new RegExp(pattern, 'gi'))].flatMap(({ 0: { length }, index }) => {
+      [...passage.text.matchAll(pattern)].flatMap(({ 0: { length }, index }) => {
         const word = passage.words.findLast(({ start }) => start < passage.start + index + length);
         return word ? [{ word, passage }] : [];
       }),

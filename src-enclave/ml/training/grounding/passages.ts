@@ -1,7 +1,7 @@
 // Divides an input or a response into passages, which are the note reader's sentences. A question keeps its reply, as in a consultation.
 
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
-import { statementsOf } from '../../../common/notes/statements.ts';
+import { statementsOf, type Statement } from '../../../common/notes/statements.ts';
 import { isContent, qualifierOf, stemOf, type Qualifier } from './vocabulary.ts';
 
 export type Word = TextRange & {
@@ -36,7 +36,7 @@ function wordsIn(own: string, start: number): readonly Word[] {
   const sides = new Map(
     Array.from(own.matchAll(sideLetter), ({ 0: letter, index }) => [index, `${letter.toLowerCase()}t`]),
   );
-  // In a sentence of capitals, no word stands out as an abbreviation.
+  // If a whole sentence is in capitals, its words are not taken for abbreviations.
   const isShouted = !/\p{Ll}/u.test(own) && /\p{L}{7}|\b(?:NO|THE|AND|WITH|OF|IS)\b/u.test(own);
   return Array.from(own.matchAll(wordPattern), ({ 0: written, index }) => {
     const word = written.toLowerCase().replaceAll(' ', '');
@@ -62,13 +62,20 @@ function questionOf(passage: string, asked: number, start: number): Passage['que
   return { end: start + asked, isDenied: denyingReply.test(reply) || (isAffirmed ? false : null) };
 }
 
+/** Returns the statements in the order of the text, without those that overlap an earlier one. */
+export function separateStatementsOf(text: string): readonly Statement[] {
+  const separate: Statement[] = [];
+  // The items of a check list share their sentence, and a page footer may lie within one.
+  for (const statement of statementsOf(text).toSorted((a, b) => a.start - b.start))
+    if (statement.start >= (separate.at(-1)?.end ?? 0)) separate.push(statement);
+  return separate;
+}
+
 /** Returns the passages in the order of the text. They do not overlap. */
 export function passagesOf(text: string): readonly Passage[] {
   const passages: (TextRange & { readonly asked: number })[] = [];
-  for (const { start, end } of statementsOf(text).toSorted((a, b) => a.start - b.start)) {
+  for (const { start, end } of separateStatementsOf(text)) {
     const last = passages.at(-1);
-    // The items of a check list share their sentence, and a page footer may lie within one.
-    if (last && start < last.end) continue;
     const asked = text.lastIndexOf('?', end - 1) + 1;
     const isReply = last !== undefined && last.asked === last.end && asked !== end;
     if (isReply) passages.splice(-1, 1, { ...last, end });

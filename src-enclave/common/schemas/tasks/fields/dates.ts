@@ -40,7 +40,8 @@ const patterns = {
   ),
 };
 
-const monthOf = (name = ''): number => 1 + monthSpellings.findIndex((names) => names.includes(name.toLowerCase()));
+export const monthOf = (name = ''): number =>
+  1 + monthSpellings.findIndex((names) => names.includes(name.toLowerCase()));
 
 function isoDate(year: number, ofYear: number, ofMonth: number): string | null {
   const date = new Date(Date.UTC(year, ofYear - 1, ofMonth));

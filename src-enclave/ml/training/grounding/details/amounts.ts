@@ -74,7 +74,7 @@ export function amountsIn(whole: string): readonly Detail[] {
   const text = whole.replaceAll(/(?<![\d/.-]|\d )1\/2(?![\d/])/g, '  ½');
   const articles = Array.from(text.matchAll(oneTimeUnit), (match) => ({ ...rangeOf(match), value: 1 }));
   const listed = listNumbers(text);
-  // Of two readings, the thousand in "5,000" is taken, and the minus sign in "-3".
+  // Where two readings are possible, "5,000" is read as five thousand and "-3" as minus three.
   const mentions = findNumbers(text, [...speltNumbers(text), ...articles]).filter(
     ({ start, reading }) => !listed.has(start) && !/^decimal|sign 1$/.test(reading),
   );

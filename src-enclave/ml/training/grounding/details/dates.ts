@@ -1,7 +1,7 @@
 // Reads dates as dates, whether they are written in digits or spoken, and whether they are complete or only name a month.
 
 import { monthSpellings } from '../../../../common/base/month-names.ts';
-import { findDates } from '../../../../common/schemas/tasks/fields/dates.ts';
+import { findDates, monthOf } from '../../../../common/schemas/tasks/fields/dates.ts';
 import { rangeOf, wholeWords, type Detail } from './detail.ts';
 import { speltNumbers } from './number-words.ts';
 
@@ -65,8 +65,7 @@ export function partialDatesIn(text: string): readonly Detail[] {
     const isMonth =
       !isAlone || name.length > 4 || /\b(?:in|since|last|im|seit) $/i.test(text.slice(Math.max(0, start - 7), start));
     if (!isMonth || !/^\p{Lu}/u.test(name)) return [];
-    const month = 1 + monthSpellings.findIndex((names) => names.includes(name.toLowerCase()));
-    const parts = { year: year?.value, month, day: written === undefined ? undefined : dayOf(written) };
+    const parts = { year: year?.value, month: monthOf(name), day: written === undefined ? undefined : dayOf(written) };
     return [{ ...asDate, start, end: year?.end ?? end, claims: [keyOf(parts)], offers: offersOf(parts) }];
   });
 }

@@ -1,6 +1,7 @@
 // Finds all details of a text. Each kind is searched for in what the earlier kinds have left, so that the digits of a date or a code are
 // not also read as an amount.
 
+import { remembering } from '../../../../common/base/remembering.ts';
 import { amountsIn } from './amounts.ts';
 import { codesIn, gradesIn } from './codes.ts';
 import { completeDatesIn, partialDatesIn } from './dates.ts';
@@ -26,7 +27,7 @@ function without(text: string, details: readonly Detail[]): string {
   return units.join('');
 }
 
-export function findDetails(text: string): readonly Detail[] {
+export const findDetails = remembering((text): readonly Detail[] => {
   const details: (readonly Detail[])[] = [];
   let rest = withoutJsonKeys(withoutSpelling(text));
   for (const find of finders) {
@@ -35,4 +36,4 @@ export function findDetails(text: string): readonly Detail[] {
     rest = without(rest, found);
   }
   return details.flat();
-}
+});
