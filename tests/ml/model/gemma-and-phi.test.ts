@@ -88,5 +88,5 @@ it.each([
   [16e9, 'int8'],
   [32e9, 'stored'],
 ])('with %d bytes of memory, MedGemma 4B is suggested with the weights %s', (bytes, weights) => {
-  expect(generativeModelsFor(bytes).find(({ repo }) => repo === 'google/medgemma-4b-it')?.weights).toBe(weights);
+  expect(generativeModelsFor(bytes).find(({ repo }) => repo === 'google/medgemma-1.5-4b-it')?.weights).toBe(weights);
 });
