@@ -284,11 +284,11 @@ export class ModelSession {
     batchSize: number,
     parameters: Float32Array,
     signal?: AbortSignal,
-    inputs: RunInputs['inputs'] = new Map(),
+    wantsVectors = false,
   ) {
     const batch = batchInputs(texts, this.shape(batchSize), texts.length);
-    const isReading = inputs.has(vectorCountInput) && isEncoder(this.definition.config);
-    const program = await this.#program(batch.bucket, 'evaluate', isReading);
+    const program = await this.#program(batch.bucket, 'evaluate', wantsVectors && isEncoder(this.definition.config));
+    const inputs = new Map(wantsVectors ? [[vectorCountInput, Int32Array.of(texts.length)]] : []);
     const given = { inputs, parameters, dropout: noDropout };
     return { batch, outputs: (await this.#run(program, batch, texts, given, signal)).outputs };
   }
@@ -303,8 +303,7 @@ export class ModelSession {
   ): Promise<readonly Float32Array[]> {
     const width = name === 'logits' ? this.#classes : this.definition.config.hiddenSize;
     const compute: ComputeWindows = async (windows) => {
-      const inputs = new Map(name === 'pooled' ? [[vectorCountInput, Int32Array.of(windows.length)]] : []);
-      const { outputs } = await this.#evaluate(windows, windowsAtOnce, parameters, signal, inputs);
+      const { outputs } = await this.#evaluate(windows, windowsAtOnce, parameters, signal, name === 'pooled');
       return rowsIn(expectDefined(outputs.get(name), name), width, windows.length);
     };
     // Given hidden states can differ although the tokens are the same, and a server has no tokens at all.
