@@ -181,7 +181,7 @@ export class HospitalResult {
     await writeLanguages(this.folder, own.languages, this.#isPrivate);
     // The first profile stays, because its difference from a later one would show the tokens of a patient who has withdrawn.
     if (this.#isPrivate || !existsSync(join(this.folder, profileFileName)))
-      await writeProfile(this.folder, profileOf(train, this.#isPrivate));
+      await writeProfile(this.folder, profileOf(train, this.#isPrivate, own.checkpoint.tokenizer()));
   }
 
   /**

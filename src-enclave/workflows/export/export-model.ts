@@ -16,6 +16,7 @@ import {
 } from '../../common/schemas/results/export-formats.ts';
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import { openInferenceModel } from '../runs/open-adapter.ts';
+import { profileOrWarning } from '../runs/predict/text-profile.ts';
 import { weightsFileName } from '../../ml/model/adapters/revealing-files.ts';
 import { folderAround } from '../runs/folder/folder-around.ts';
 import { auditIdOf, releaseModel, type Release, type ReleaseRequest } from '../runs/release/release-model.ts';
@@ -88,7 +89,9 @@ export async function exportModel(
   const deliver = async (release: Release): Promise<ExportResult> => {
     expectMergeable(format, opened);
     const trained = withSidecarToPassOn(opened, release);
-    const made = formats[format]({ trained, precision, nameOf });
+    const warnings = [...release.warnings];
+    const profile = folder === null ? null : await profileOrWarning(folder, (warning) => warnings.push(warning));
+    const made = formats[format]({ trained, writesProse: profile?.writesProse === true, precision, nameOf });
     const adapter =
       folder === null
         ? null
@@ -103,7 +106,7 @@ export async function exportModel(
       ...controls,
       beforeShown: async ([weights]) => await release.log(expectDefined(weights, 'weights')),
     });
-    return { format, precision, files, warnings: [...release.warnings, ...made.cautions] };
+    return { format, precision, files, warnings: [...warnings, ...made.cautions] };
   };
   try {
     const object =
@@ -143,7 +146,7 @@ function commonCautions({ sidecar }: Trained, precision: Precision): readonly st
   return [
     ...(sidecar?.decoding
       ? [
-          'Cloister decodes this model’s summaries with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ. A merged GGUF file sets a simpler penalty, which also applies to digits, so check the numbers in its responses. Without a penalty, long responses may repeat themselves.',
+          'Cloister decodes this model’s summaries with a bias for the input’s words and a penalty on repeated ones. Other programs do not, so their responses differ. Without a penalty, long responses may repeat themselves. A repeat penalty of 1.1 stops most loops in prose, but also applies to digits, so check the numbers in the responses. Do not use it for JSON or labels.',
         ]
       : []),
     ...(sidecar?.masking

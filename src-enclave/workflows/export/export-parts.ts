@@ -22,6 +22,8 @@ export type ExportFile = {
 
 export type ExportJob = {
   readonly trained: Trained;
+  /** True if the model is known to write prose. */
+  readonly writesProse: boolean;
   readonly precision: Precision;
   /** Maps a file's standard name to the name under which it is written. */
   readonly nameOf: (name: string) => string;

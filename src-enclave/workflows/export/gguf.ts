@@ -146,10 +146,15 @@ function gemmaNorm(name: string, values: Float32Array, config: LlamaConfig): Flo
  */
 const repeatPenalty = { factor: 1.1, tokens: 64 };
 
-const penaltyOf = ({ sidecar }: ExportJob['trained']): number => (sidecar?.decoding ? repeatPenalty.factor : 1);
+/** The penalty applies to every recent token, so it would change the values of a model that writes JSON or labels. */
+function penaltyOf({ trained: { sidecar }, writesProse }: ExportJob): number {
+  const isWanted = sidecar?.decoding === 'summary' || (sidecar?.decoding !== undefined && writesProse);
+  return isWanted ? repeatPenalty.factor : 1;
+}
 
 /** Exports the merged model as a GGUF file with a Modelfile. @throws Failure option-invalid if the format cannot hold the model. */
-export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported {
+export function mergedGguf(job: ExportJob): Exported {
+  const { trained, precision, nameOf } = job;
   const { checkpoint } = trained;
   const { architecture, config, ...layout } = layoutOf('gguf', trained);
   const isRotary = config.architecture === 'rotary';
@@ -171,7 +176,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
     'general.quantization_version': 2,
     // llama.cpp samples with these unless a flag or a request sets others (`common_init_sampler_from_model` in common/common.cpp).
     'general.sampling.temp': { float: 0 },
-    'general.sampling.penalty_repeat': { float: penaltyOf(trained) },
+    'general.sampling.penalty_repeat': { float: penaltyOf(job) },
     'general.sampling.penalty_last_n': repeatPenalty.tokens,
     ...Object.fromEntries(own.map(([key, value]) => [`${architecture}.${key}`, value])),
     ...vocabularyKeys(checkpoint, template),
@@ -183,7 +188,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
     `FROM "./${model}"`,
     `TEMPLATE """${ollamaTemplate(template)}"""`,
     'PARAMETER temperature 0',
-    `PARAMETER repeat_penalty ${penaltyOf(trained)}`,
+    `PARAMETER repeat_penalty ${penaltyOf(job)}`,
     `PARAMETER repeat_last_n ${repeatPenalty.tokens}`,
     `PARAMETER num_predict ${limit}`,
     `PARAMETER num_ctx ${Math.min(config.maxPositions, maxOllamaContext)}`,
@@ -198,7 +203,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
       'The file includes the chat template that the model was trained with. To serve it locally with llama.cpp:',
       ...codeBlock(
         'sh',
-        `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0 --repeat-penalty ${penaltyOf(trained)} --predict ${limit}`,
+        `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0 --repeat-penalty ${penaltyOf(job)} --predict ${limit}`,
       ),
       'To run it with Ollama:',
       ...codeBlock('sh', `ollama create my-model -f "${nameOf('Modelfile')}"`, 'ollama run my-model'),

@@ -397,7 +397,7 @@ export class RunContext {
     );
     const unusable = isUnusable(results.federated ?? results.test);
     await writeUnusableMark(adapter, unusable);
-    await writeProfile(adapter, profileOf(texts.train, plan.privacy !== undefined));
+    await writeProfile(adapter, profileOf(texts.train, plan.privacy !== undefined, this.prepared.tokenizer));
     await writeLanguages(adapter, this.prepared.languages, plan.privacy !== undefined);
     if (plan.privacy === undefined && definition.head.kind === 'languageModel') {
       // With a large model, this test takes minutes.

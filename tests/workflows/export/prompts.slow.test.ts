@@ -12,6 +12,7 @@ import { renderChat } from '../../../src-enclave/ml/model/tokenizer/chat-templat
 import { openGguf } from '../../../src-enclave/ml/model/weights/gguf.ts';
 import { readCases } from '../../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
+import { profileOf, writeProfile } from '../../../src-enclave/workflows/runs/predict/text-profile.ts';
 import { encodeExamples } from '../../../src-enclave/ml/tasks/index.ts';
 import type { EncodedText, EncodeOptions } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { chatTemplates } from '../../support/chat-templates.ts';
@@ -111,17 +112,42 @@ it.each([
   expect(modelfile.includes('{{ template "trim" .Content }}')).toBe(trims);
 });
 
+const prose = 'She has had a dry cough for two weeks. She takes 5 mg of ramipril daily, and does not smoke.';
+
 it.each([
-  ['drafts', '1.1'],
-  [undefined, '1'],
-] as const)('a GGUF export of a model with the decoding %s has a repeat penalty of %s', async (decoding, penalty) => {
-  const adapter = await trainedModel('qwen3', { sidecar: { task: 'chat', ...(decoding && { decoding }) } });
-  const folder = await exported(adapter, { format: 'gguf' });
-  expect(readFileSync(join(folder, 'Modelfile'), 'utf8')).toContain(`repeat_penalty ${penalty}\n`);
-  const [file, key] = [readFileSync(join(folder, 'model.gguf')), 'general.sampling.penalty_repeat'];
-  // A key is followed by four bytes for the type of its value.
-  expect(file.readFloatLE(file.indexOf(key) + key.length + 4)).toBeCloseTo(Number(penalty));
-});
+  ['drafts', prose, '1.1'],
+  ['drafts', JSON.stringify({ cough: 'dry', weeks: 2, drug: 'ramipril', smokes: 'no' }), '1'],
+  ['drafts', 'no', '1'],
+  ['drafts', null, '1'],
+  ['summary', null, '1.1'],
+  [undefined, prose, '1'],
+] as const)(
+  'a GGUF export with the decoding %s and responses like %s has a penalty of %s',
+  async (decoding, answer, penalty) => {
+    const adapter = await trainedModel('qwen3', { sidecar: { task: 'chat', ...(decoding && { decoding }) } });
+    const { checkpoint } = await opened({ adapter });
+    onTestFinished(() => checkpoint.close());
+    const rows = Array.from({ length: answer === null ? 0 : 50 }, (_, row) => ({
+      row,
+      first: 'Why?',
+      second: null,
+      label: null,
+      answer,
+    }));
+    const { texts } = encodeExamples(
+      rows,
+      checkpoint.tokenizer(),
+      { ...checkpoint.config, maxPositions: 512 },
+      { task: 'generation', ...limits },
+    );
+    await writeProfile(adapter, profileOf(texts, false, checkpoint.tokenizer()));
+    const folder = await exported(adapter, { format: 'gguf' });
+    expect(readFileSync(join(folder, 'Modelfile'), 'utf8')).toContain(`repeat_penalty ${penalty}\n`);
+    const [file, key] = [readFileSync(join(folder, 'model.gguf')), 'general.sampling.penalty_repeat'];
+    // A key is followed by four bytes for the type of its value.
+    expect(file.readFloatLE(file.indexOf(key) + key.length + 4)).toBeCloseTo(Number(penalty));
+  },
+);
 
 it('a model that continues plain text gets no chat markup', async () => {
   const trained = await opened({ adapter: await trainedModel('llama_rope3', { sidecar: { task: 'pretraining' } }) });

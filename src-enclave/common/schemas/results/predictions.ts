@@ -26,6 +26,8 @@ export const textProfileSchema = z.object({
   spread: z.record(z.enum(['length', 'similarity', 'rarity', 'tokenSize']), spreadSchema).optional(),
   /** True if a generative model's responses restate their input, as summaries do. Absent if it is unknown. */
   restatesInput: z.boolean().optional(),
+  /** True if they are prose, and false if they are JSON or labels. Absent if it is unknown. */
+  writesProse: z.boolean().optional(),
 });
 export type TextProfile = z.infer<typeof textProfileSchema>;
 

@@ -1,10 +1,13 @@
 // Adjusts the logits of a model that summarises. With plain greedy decoding, a small model falls into loops and drifts from its input
 // (Holtzman et al. 2020). The two strengths were chosen on held-out conversations (docs/reference/note-study.md).
 
+import { meanOf } from '../../../common/base/sums.ts';
+import { completionStart } from '../../model/objectives/next-token.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
+import type { EncodedText } from '../batching/encode.ts';
 import { minRestatedShare, restatedShare } from '../grounding/restating.ts';
 
-type Decoder = Pick<TextTokenizer, 'decode'>;
+export type Decoder = Pick<TextTokenizer, 'decode'>;
 /** Adjusts the logits of the next token in place, given the tokens that have been written. */
 type Adjustment = (logits: Float32Array, written: readonly number[]) => void;
 
@@ -25,6 +28,16 @@ export const minPromptTokens = 64;
 
 /** JSON rightly repeats its keys. */
 export const isProse = (text: string): boolean => !/[{}]|":|\["/u.test(text);
+
+/** The share of a model's responses that may be JSON while it counts as writing prose. */
+const maxJsonShare = 0.05;
+
+/** Returns true if these texts' responses are prose, and not JSON or labels. */
+export function writesProse(texts: readonly EncodedText[], tokenizer: Decoder): boolean {
+  const responses = texts.map((text) => Array.from(text.ids).slice(completionStart(text)));
+  const jsonShare = meanOf(responses.map((ids) => (isProse(tokenizer.decode(ids)) ? 0 : 1)));
+  return jsonShare <= maxJsonShare && meanOf(responses.map(({ length }) => length)) >= 2 * minResponseTokens;
+}
 
 /** Returns a test of whether a response is prose that restates this prompt. */
 export function restatingTest(prompt: readonly number[], tokenizer: Decoder): (written: readonly number[]) => boolean {

@@ -18,8 +18,7 @@ import { plainReading } from '../../../common/options/reading.ts';
 import type { CheckedResponse } from '../../../common/schemas/results/generation-metrics.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { checkIfRestated } from './check-if-restated.ts';
-import type { TextProfile } from '../../../common/schemas/results/predictions.ts';
-import { readProfile } from './text-profile.ts';
+import { profileOrWarning } from './text-profile.ts';
 import { askedText } from './encode-prompt.ts';
 import { redraftedWarning, truncatedQuestionMessage, unfinishedWarnings } from '../plan/run-warnings.ts';
 import { markedUp } from '../../../common/schemas/tasks/spans/offsets.ts';
@@ -81,7 +80,7 @@ export async function* writeAnswer(
       const { response, unfinished, isRedrafted } = yield* streamAnswer(writer, asked, how, signal);
       if (unfinished) warn(unfinishedWarnings[unfinished]);
       if (isRedrafted) warn(redraftedWarning);
-      const profile = await profileOrWarning(options.adapter, warn);
+      const profile = options.adapter === null ? null : await profileOrWarning(adapterFolder(options.adapter), warn);
       const checked = await checkIfRestated({ task, profile }, response, question);
       if (checked) onChecked(checked);
     } finally {
@@ -89,17 +88,6 @@ export async function* writeAnswer(
     }
   } finally {
     checkpoint.close();
-  }
-}
-
-/** Reads the adapter's text profile. A damaged one only gives a warning, because a response can be checked without it. */
-async function profileOrWarning(adapter: string | null, warn: (message: string) => void): Promise<TextProfile | null> {
-  try {
-    return adapter === null ? null : await readProfile(adapterFolder(adapter));
-  } catch (error) {
-    if (!(error instanceof Failure)) throw error;
-    warn(error.message);
-    return null;
   }
 }
 

@@ -5,7 +5,7 @@
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
-import { orFail } from '../../../common/base/failure.ts';
+import { Failure, orFail } from '../../../common/base/failure.ts';
 import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
 import { dot, meanOf } from '../../../common/base/sums.ts';
 import { failureMessage } from '../../../common/i18n/failure-messages.ts';
@@ -17,6 +17,7 @@ import {
 } from '../../../common/schemas/results/predictions.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { evenlySpread } from '../../../ml/training/evaluation/evaluation.ts';
+import { writesProse, type Decoder } from '../../../ml/training/generation/summary-decoding.ts';
 import { restatesInput } from '../../../ml/training/grounding/restating.ts';
 import { completionStart } from '../../../ml/model/objectives/next-token.ts';
 import type { Unlikeness } from '../../../common/schemas/results/tried-models.ts';
@@ -92,17 +93,18 @@ function spreadOf(values: readonly number[], minSd: number) {
 }
 
 /** Returns the profile of the training texts. Returns null if there are too few texts or if training used DP-SGD. */
-export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): TextProfile | null {
+export function profileOf(texts: readonly EncodedText[], isPrivate: boolean, tokenizer: Decoder): TextProfile | null {
   if (isPrivate || texts.length < minProfiled) return null;
   const sums = noTexts();
-  const measured = evenlySpread(texts, maxProfiled).map(measure);
+  const sample = evenlySpread(texts, maxProfiled);
+  const measured = sample.map(measure);
   for (const one of measured) add(sums, one);
   const all = (name: 'length' | 'rarity' | 'tokenSize'): number[] => measured.map((one) => one[name]);
   // Each text is compared with the mean of the others, as a new text will be.
   const similarities = measured.map(({ vector }) => (dot(vector, sums.words) - 1) / (sums.texts - 1));
-  const isRestated = restatesInput(evenlySpread(texts, maxProfiled));
+  const isRestated = restatesInput(sample);
   return {
-    ...(isRestated !== undefined && { restatesInput: isRestated }),
+    ...(isRestated !== undefined && { restatesInput: isRestated, writesProse: writesProse(sample, tokenizer) }),
     texts: sums.texts,
     tokens: typicalTokens(sums),
     words: sums.words.map((sum) => Math.round((1000 * sum) / sums.texts)),
@@ -169,4 +171,15 @@ export async function readProfile(folder: string): Promise<TextProfile | null> {
   if (text === null) return null;
   const damaged = failureMessage('profileDamaged', { file: profileFileName, folder: basename(folder) });
   return orFail('adapter-invalid', damaged, () => textProfileSchema.parse(JSON.parse(text)));
+}
+
+/** Works like `readProfile` for a caller that can do without the profile, so a damaged one only gives a warning. */
+export async function profileOrWarning(folder: string, warn: (message: string) => void): Promise<TextProfile | null> {
+  try {
+    return await readProfile(folder);
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    warn(error.message);
+    return null;
+  }
 }

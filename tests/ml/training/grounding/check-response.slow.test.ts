@@ -70,6 +70,7 @@ it('checks a response only if the training responses restate their input, or els
     return profileOf(
       Array.from({ length: 50 }, () => text),
       false,
+      { decode: String },
     );
   };
   const [summaries, answers] = [profileWith([2, 3, 9]), profileWith([3, 7, 8, 9])];
