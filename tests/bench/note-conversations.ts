@@ -4,15 +4,22 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-const rowSchema = z.object({ part: z.string(), text: z.string(), label: z.string(), answer: z.string() });
+const rowSchema = z.object({
+  id: z.string(),
+  part: z.string(),
+  text: z.string(),
+  label: z.string(),
+  answer: z.string(),
+});
 
-/** Returns the first rows of a part whose dialogue and section together have at most `maxCharacters`. */
+/** Returns the first rows of a part, or of a test set such as `TestSet-2`, whose dialogue and section have at most `maxCharacters`. */
 export function noteConversations(dataFolder: string, wanted: string, count: number, maxCharacters = Infinity) {
   return readFileSync(join(dataFolder, 'mts-dialog.jsonl'), 'utf8')
     .trimEnd()
     .split('\n')
     .map((line) => rowSchema.parse(JSON.parse(line)))
-    .filter(({ part, text, answer }) => part === wanted && text.length + answer.length <= maxCharacters)
+    .filter(({ id, part }) => part === wanted || id.startsWith(wanted))
+    .filter(({ text, answer }) => text.length + answer.length <= maxCharacters)
     .slice(0, count)
     .map(({ text, label, answer }) => [
       { role: 'system', content: `Write the section ${label} of the clinical note.` },
