@@ -59,9 +59,9 @@ function unsupportedLines(
  * @param alone The ROUGE-1 score of the local-only model.
  */
 export function writtenLines(metrics: Metrics, alone: number | null, language: ResultLanguage): readonly string[] {
-  const { answers, rouge1, rouge1Interval, untrained, json } = metrics;
+  const { answers, rouge1, rouge1Interval, untrained, unsupported, json } = metrics;
   if (answers === undefined || rouge1 === undefined) return [];
-  const { percent, interval, testRows } = resultNumbers(language);
+  const { count, percent, interval, testRows } = resultNumbers(language);
   const words = writtenMessages[language];
   const before = untrained === undefined ? '' : `, ${words.before({ value: percent(untrained.rouge1) })}`;
   const best = besideTrivial(metrics);
@@ -77,6 +77,7 @@ export function writtenLines(metrics: Metrics, alone: number | null, language: R
     `${verdict}${words.overlap({ share: percent(rouge1) })}${before}.`,
     measured.filter(Boolean).join(' '),
     ...unsupportedLines(metrics, language),
+    ...(unsupported?.redrafted ? [words.redrafted({ some: count(unsupported.redrafted), all: count(answers) })] : []),
     ...(json ? [words.json({ valid: percent(json.valid), f1: percent(json.f1) })] : []),
   ];
 }
@@ -143,7 +144,7 @@ export function writtenRows(metrics: Metrics, language: ResultLanguage): readonl
     share('ROUGE-2', ({ rouge2 }) => rouge2),
     share('ROUGE-L', ({ rougeL }) => rougeL),
     share(figures.exactMatch, ({ exactMatch }) => exactMatch),
-    ...(['answers', ...kinds] as const).map(counted),
+    ...(['answers', ...kinds, 'redrafted'] as const).map(counted),
     share(figures.valid, (scores) => scores.json?.valid),
     share(figures.f1, (scores) => scores.json?.f1),
     ...(json?.fields ?? []).map(({ field }) =>

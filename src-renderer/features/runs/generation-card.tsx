@@ -69,6 +69,7 @@ function GeneratedExample({ answer }: { readonly answer: ShownAnswer }): ReactEl
       <div className="sm">
         <b>{t('results.written.wrote')}</b>
         <CheckedText text={answer.written} checked={answer} />
+        {answer.isRedrafted ? <p className="xs t2">{t('generate.chat.redrafted')}</p> : null}
       </div>
     </li>
   );

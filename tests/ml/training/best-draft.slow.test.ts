@@ -3,6 +3,9 @@
 import { expect, it } from 'vitest';
 import { ModelDefinition } from '../../../src-enclave/ml/model/model-definition.ts';
 import { tokenizerFromJson } from '../../../src-enclave/ml/model/tokenizer/load.ts';
+import { writtenLines } from '../../../src-enclave/common/i18n/generation-messages.ts';
+import { shownAnswers } from '../../../src-enclave/workflows/runs/evaluation/generated-examples.ts';
+import { noKnownResponses, scoreGeneration } from '../../../src-enclave/workflows/runs/evaluation/score-generation.ts';
 import { streamAnswer, writeAnswers } from '../../../src-enclave/ml/training/generation/answers.ts';
 import type { Writer } from '../../../src-enclave/ml/training/generation/drafts.ts';
 import { greedy } from '../../../src-enclave/ml/training/generation/sampling.ts';
@@ -65,6 +68,8 @@ function scripted(responses: readonly string[], decoding: Writer['decoding'], in
     return pieces;
   };
   return {
+    writer,
+    reference: { ...asked, ids: [...prompt, ...idsOf(right)] },
     batchSizes,
     streamed,
     answers: async (count = 1) =>
@@ -82,6 +87,18 @@ it('replaces a summary with a wrong dose, in the same way alone, in a batch and 
   expect(await model.answers()).toEqual([redrafted]);
   expect(await model.answers(2)).toEqual([redrafted, redrafted]);
   expect(await model.streamed()).toEqual([right]);
+});
+
+it('counts a replaced summary in the scores, and labels it among the examples without generating it again', async () => {
+  const { writer, reference, batchSizes } = scripted([wrong, right], 'drafts');
+  const known = noKnownResponses();
+  const scores = await scoreGeneration(writer, [reference], null, {}, [], known);
+  expect(scores.unsupported).toMatchObject({ answers: 0, redrafted: 1 });
+  const lines = writtenLines({ examples: 1, loss: 1, ...scores }, null, 'en');
+  expect(lines.at(-1)).toMatch(/^1 of 1 responses replace a flawed first draft/);
+  const shown = await shownAnswers(writer, [{ ...reference }], true, new AbortController().signal, known);
+  expect(shown).toMatchObject([{ written: right, isRedrafted: true }]);
+  expect(batchSizes).toEqual([1, 5]);
 });
 
 it('drafts nothing more for a supported summary', async () => {

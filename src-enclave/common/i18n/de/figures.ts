@@ -112,6 +112,8 @@ export const written = {
   measured:
     'Es wurden Antworten für {{rows}} generiert. Wortüberlappung zeigt nicht, dass eine Antwort richtig ist; lesen Sie eine Stichprobe.',
   unsupported: '{{some}} von {{all}} Antworten enthalten Angaben, die ihre Eingabe nicht belegt',
+  redrafted:
+    '{{some}} von {{all}} Antworten ersetzen einen fehlerhaften ersten Entwurf. Sie wurden wegen weniger Markierungen gewählt und sind oft selbst falsch.',
   supported: 'Keine Antwort enthält eine Zahl, eine Dosis oder einen Namen, die nicht in ihrer Eingabe stehen',
   unmarked: 'Die Prüfung fand keine unbelegte Angabe; das beweist nicht, dass die Antworten richtig sind',
   kinds: {
@@ -138,6 +140,7 @@ export const written = {
   figures: {
     exactMatch: 'Exakte Übereinstimmung',
     answers: 'Antworten mit unbelegten Angaben',
+    redrafted: 'Antworten, die einen fehlerhaften Entwurf ersetzen',
     numbers: 'Zahlen, die nicht in der Eingabe stehen',
     doses: 'Dosen, die nicht in der Eingabe stehen',
     names: 'Namen, die nicht in der Eingabe stehen',

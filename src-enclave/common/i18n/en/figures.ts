@@ -112,6 +112,8 @@ export const written = {
   measured:
     'Responses were generated for {{rows}}. Word overlap does not show that a response is correct, so read a sample.',
   unsupported: '{{some}} of {{all}} responses contain details that their input does not support',
+  redrafted:
+    '{{some}} of {{all}} responses replace a flawed first draft. They were chosen for having few marks, and are often wrong too.',
   supported: 'No response contains a number, dose or name that is not in its input',
   unmarked: 'The check found no detail that its input does not support, which does not prove the responses correct',
   kinds: {
@@ -138,6 +140,7 @@ export const written = {
   figures: {
     exactMatch: 'Exact match',
     answers: 'Responses with unsupported details',
+    redrafted: 'Responses that replace a flawed draft',
     numbers: 'Numbers not in the input',
     doses: 'Doses not in the input',
     names: 'Names not in the input',

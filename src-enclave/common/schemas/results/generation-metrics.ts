@@ -18,6 +18,8 @@ export const unsupportedCountsSchema = z.object({
   sides: count.optional(),
   denials: count.optional(),
   relatives: count.optional(),
+  /** The responses that replace a flawed draft. They were chosen for having few marks, so the other counts understate their errors. */
+  redrafted: count.optional(),
 });
 export type UnsupportedCounts = z.infer<typeof unsupportedCountsSchema>;
 
@@ -113,6 +115,7 @@ export const shownAnswerSchema = checkedResponseSchema.extend({
   input: z.string(),
   wanted: z.string(),
   written: z.string(),
+  isRedrafted: z.literal(true).optional(),
 });
 export type ShownAnswer = z.infer<typeof shownAnswerSchema>;
 

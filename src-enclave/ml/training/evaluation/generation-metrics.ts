@@ -23,6 +23,7 @@ type Side = 'written' | 'wanted';
 
 /** A generated text (`written`) and its reference (`wanted`). `input` is the whole prompt, including the chat template. */
 export type Answered = Readonly<Record<'input' | Side, string>> & {
+  readonly isRedrafted?: true;
   /** Absent for plain text. */
   readonly trivial?: Trivial | undefined;
   /** The marks from checking whole statements. Without them, only numbers, doses and names are compared with the input. */
@@ -46,6 +47,7 @@ export async function withMarks(
 
 function countUnsupported(rows: readonly Answered[], side: Side): UnsupportedCounts {
   const found = rows.map((row) => row.marks?.[side] ?? addedDetails(row[side], row.input));
+  const redrafted = side === 'written' ? rows.filter(({ isRedrafted }) => isRedrafted).length : 0;
   const count = (wanted: Unsupported['kind']): number => found.flat().filter(({ kind }) => kind === wanted).length;
   return {
     answers: found.filter(({ length }) => length > 0).length,
@@ -58,6 +60,7 @@ function countUnsupported(rows: readonly Answered[], side: Side): UnsupportedCou
       denials: count('denial'),
       relatives: count('relative'),
     }),
+    ...(redrafted > 0 && { redrafted }),
   };
 }
 

@@ -22,7 +22,6 @@ import {
 } from './drafts.ts';
 import { settledPart, withoutRepeats } from './repeats.ts';
 import { defaultResponseTokens } from './response-length.ts';
-import { greedy } from './sampling.ts';
 
 /**
  * Plain text has no reference response. The prompt is its first half, up to `after` tokens, and the model continues it for `tokens` tokens.
@@ -38,6 +37,8 @@ function promptOf(writer: Writer, text: EncodedText): readonly number[] {
 
 const whyUnfinished = ({ state }: Draft): Unfinished | null => (state === 'limit' || state === 'loop' ? state : null);
 
+const labelOf = ({ isRedrafted }: Draft) => isRedrafted && { isRedrafted };
+
 /** Returns the part of a draft that can be shown, because nothing will change it. */
 function finalPartOf(writer: Writer, draft: Draft): string {
   if (mayBeReplaced(writer, draft)) return '';
@@ -47,12 +48,10 @@ function finalPartOf(writer: Writer, draft: Draft): string {
   return writer.decoding === 'drafts' ? withoutRepeats(settledPart(text), draft.input()) : text;
 }
 
-export type Streamed = {
+export type Streamed = Pick<Draft, 'isRedrafted'> & {
   readonly response: string;
   /** Null if the response has ended. */
   readonly unfinished: Unfinished | null;
-  /** True if it replaces a flawed draft. Such a response is often wrong too, but in ways that the marks miss. */
-  readonly isRedrafted: boolean;
 };
 
 /**
@@ -85,7 +84,7 @@ export async function* streamAnswer(
   const [best = first] = await bestDrafts(writer, [first], { signal });
   const rest = responseOf(writer, best).slice(shown.length);
   if (rest !== '') yield rest;
-  return { response: shown + rest, unfinished: whyUnfinished(best), isRedrafted: best !== first };
+  return { response: shown + rest, unfinished: whyUnfinished(best), ...labelOf(best) };
 }
 
 async function answersTo(
@@ -110,8 +109,7 @@ export async function writeAnswers(
   return (await answersTo(writer, prompts, maxNewTokens, { signal })).map((draft) => {
     const answer = responseOf(writer, draft);
     const unfinished = whyUnfinished(draft);
-    if (unfinished !== null) return { answer: `${answer}…`, unfinished };
-    return draft.draws.sampling === greedy ? { answer } : { answer, isRedrafted: true };
+    return unfinished === null ? { answer, ...labelOf(draft) } : { answer: `${answer}…`, unfinished };
   });
 }
 
@@ -139,6 +137,7 @@ export async function regenerateResponses(
       input: tokenizer.decode(prompt, { keepSpecial: true }),
       wanted: tokenizer.decode(wanted).trim(),
       written: isPlain ? tokenizer.decode(draft.ids.slice(0, wanted.length)).trim() : responseOf(writer, draft),
+      ...labelOf(draft),
     };
   });
 }

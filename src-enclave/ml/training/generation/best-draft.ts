@@ -44,7 +44,8 @@ async function bestAfter(writer: Writer, first: Draft, firstMarks: number, progr
     const agreement = meanOf(texts.toSpliced(at, 1).map((other) => rougeN(text, other, 1).f1));
     return { draft, score: agreement - markPenalty * (draft === first ? firstMarks : await marksOf(writer, draft)) };
   });
-  return (await Promise.all(scored)).reduce((best, next) => (next.score > best.score ? next : best)).draft;
+  const { draft } = (await Promise.all(scored)).reduce((best, next) => (next.score > best.score ? next : best));
+  return draft === first ? first : { ...draft, isRedrafted: true };
 }
 
 /**

@@ -57,6 +57,8 @@ export type Draft = {
   readonly choose: (logits: Float32Array) => number | null;
   readonly ids: number[];
   state: 'writing' | 'ended' | Unfinished;
+  /** True if it replaces a flawed draft. Such a response is often wrong too, but in ways that the marks miss. */
+  readonly isRedrafted?: true;
 };
 
 /** Replaces the tokens that mark the turns of a decoded prompt by line breaks. */

@@ -18,6 +18,7 @@ import { findingLines } from '../../../common/i18n/finding-messages.ts';
 import { formatIn } from '../../../common/i18n/number-format.ts';
 import { findingOf, mainMetrics } from '../../../common/schemas/results/run-finding.ts';
 import { partsOf, type ShownAnswer } from '../../../common/schemas/results/generation-metrics.ts';
+import { redraftedWarning } from '../../../workflows/runs/plan/run-warnings.ts';
 import { reportMessages } from '../../../reports/report-messages.ts';
 import { labelTable } from '../../../common/i18n/label-messages.ts';
 import { printable } from '../invocation.ts';
@@ -103,7 +104,7 @@ function answerLines(answer: ShownAnswer): readonly string[] {
       (line, place) => `${(place === 0 ? name : '').padEnd(9)}${printable(line)}`,
     ),
   );
-  return [...lines, ''];
+  return [...lines, ...(answer.isRedrafted ? [`${'Note'.padEnd(9)}${redraftedWarning}`] : []), ''];
 }
 
 const maxLabelLines = 30;

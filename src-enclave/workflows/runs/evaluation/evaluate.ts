@@ -26,7 +26,7 @@ import { noteOf } from '../../../common/i18n/note-messages.ts';
 import { readLineage } from '../provenance/read-lineage.ts';
 import { isOfFormerLetters, trainedSample } from '../provenance/trainings.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
-import { scoreGeneration, textsToAnswer } from './score-generation.ts';
+import { noKnownResponses, scoreGeneration, textsToAnswer } from './score-generation.ts';
 import { truncatedTextsMessage } from '../plan/run-warnings.ts';
 import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { isTokenHead, classesOf } from '../../../ml/model/model-definition.ts';
@@ -212,14 +212,15 @@ export async function* evaluate(
     const { confusion } = evaluation;
     const toAnswer = (count: number) => textsToAnswer(dataset, examples, { checkpoint, definition }, reading, count);
     const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, decoding };
-    const written = await scoreGeneration(writer, await toAnswer(options.answers), null, { signal });
+    const known = noKnownResponses();
+    const written = await scoreGeneration(writer, await toAnswer(options.answers), null, { signal }, [], known);
     const isPublic = options.data === null && registered === null;
     const shown =
       options.show === null
         ? null
         : await (
             await import('./generated-examples.ts')
-          ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal);
+          ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal, known);
     const metrics = { ...evaluation.metrics, ...written, ...leakageMetrics(leaked, evaluation, texts) };
     const split = part === 'validation' ? 'validation' : 'test';
     if (heldOutFile) yield* heldOutFile.save({ ...evaluation, texts });

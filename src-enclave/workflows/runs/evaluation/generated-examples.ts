@@ -6,25 +6,29 @@ import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { addedDetails } from '../../../ml/training/grounding/added-details.ts';
 import { checkResponse } from '../../../ml/training/grounding/check-response.ts';
 import { restatesInput } from '../../../ml/training/grounding/restating.ts';
-import { regenerateResponses } from '../../../ml/training/generation/answers.ts';
 import { withoutSpecial, type Writer } from '../../../ml/training/generation/drafts.ts';
+import { noKnownResponses, responsesTo } from './score-generation.ts';
 
-/** Generates the responses and redacts identifiers in all texts. @param isPublic True for public data, which is not redacted. */
+/**
+ * Generates the responses that are not yet known, and redacts identifiers in all texts.
+ * @param isPublic True for public data, which is not redacted.
+ */
 export async function shownAnswers(
   writer: Writer,
   texts: readonly EncodedText[],
   isPublic: boolean,
   signal: AbortSignal,
+  known = noKnownResponses(),
 ): Promise<readonly ShownAnswer[]> {
   const shown = isPublic ? (text: string) => text : defaultMasked;
   const isRestated = restatesInput(texts);
   const answers: ShownAnswer[] = [];
-  for (const row of await regenerateResponses(writer, texts, { signal })) {
+  for (const row of await responsesTo(writer, texts, known.trained, { signal })) {
     const [input, written] = [shown(withoutSpecial(row.input, writer.tokenizer)), shown(row.written)];
     const checked = isRestated
       ? await checkResponse(written, input)
       : { statements: [], unsupported: addedDetails(written, input) };
-    answers.push({ input, wanted: shown(row.wanted), written, ...checked });
+    answers.push({ input, wanted: shown(row.wanted), written, isRedrafted: row.isRedrafted, ...checked });
   }
   return answers;
 }

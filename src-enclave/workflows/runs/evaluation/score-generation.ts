@@ -59,22 +59,23 @@ export async function textsToAnswer(
   }));
 }
 
-/** The responses that one model has generated after and before training, by text. They are patient data. */
-export type KnownResponses = Readonly<Record<'trained' | 'initial', Map<EncodedText, Answered>>>;
+/** The responses that one model has generated after and before training, by the text's tokens. They are patient data. */
+export type KnownResponses = Readonly<Record<'trained' | 'initial', Map<string, Answered>>>;
 
 export const noKnownResponses = (): KnownResponses => ({ trained: new Map(), initial: new Map() });
 
 /** Returns the response to each text. It generates those that `known` lacks, and adds them to it. */
-async function responsesTo(
+export async function responsesTo(
   writer: Writer,
   texts: readonly EncodedText[],
-  known: Map<EncodedText, Answered>,
+  known: KnownResponses['trained'],
   patience: ProgressOptions,
 ): Promise<readonly Answered[]> {
-  const missing = texts.filter((text) => !known.has(text));
+  const keyOf = ({ ids }: EncodedText): string => Array.from(ids).join();
+  const missing = texts.filter((text) => !known.has(keyOf(text)));
   for (const [at, row] of (await regenerateResponses(writer, missing, patience)).entries())
-    known.set(expectDefined(missing[at], 'text'), row);
-  return texts.map((text) => expectDefined(known.get(text), 'response'));
+    known.set(keyOf(expectDefined(missing[at], 'text')), row);
+  return texts.map((text) => expectDefined(known.get(keyOf(text)), 'response'));
 }
 
 /**
