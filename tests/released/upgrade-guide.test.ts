@@ -10,5 +10,5 @@ it('the upgrade guide has a section for every earlier release', () => {
       .match(/(?<=^## )\S+/gm)
       ?.slice(1) ?? [];
   expect(earlier).toContain('0.3.0');
-  expect(read('docs/guides/upgrading.md').match(/(?<=^## From )\S+/gm)).toEqual(expect.arrayContaining(earlier));
+  expect(read('docs/upgrade.md').match(/(?<=^## From )\S+/gm)).toEqual(expect.arrayContaining(earlier));
 });
