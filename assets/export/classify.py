@@ -90,7 +90,7 @@ def overlap_of(*texts):
 
 def word_logits(tensors, *texts):
     if set(tensors) - WORD_TENSORS:
-        raise ValueError("word_head.safetensors has tensors that this code does not know. Use a newer manual.")
+        raise ValueError("word_head.safetensors has tensors that this code does not know. Use the scripts of a newer release.")
     [bias] = (name for name in tensors if name.endswith("bias"))
     if "scoped" in bias:
         words = [(word, number + 2 * scope) for number, text in enumerate(texts) for word, scope in scoped_words(text)]

@@ -2,7 +2,7 @@
 // what it leaves can be used elsewhere.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -173,12 +173,10 @@ it('leaves an adapter that evaluates to the metrics of the run', async () => {
 const hasModules = (...names: readonly string[]): boolean =>
   spawnSync('python3', ['-c', `import ${names.join(', ')}`]).status === 0;
 
-it('is merged into the base by the script of docs/explanations/split.md', ({ skip }) => {
+it('is merged into the base by assets/export/merge.py', ({ skip }) => {
   skip(!hasModules('numpy', 'safetensors'), 'python3 has no numpy and safetensors');
-  const page = readFileSync(join(import.meta.dirname, '../../docs/explanations/split.md'), 'utf8');
-  const [, script] = /```python\n([\s\S]*?)```/.exec(page) ?? [];
-  writeFileSync(join(folder, 'merge.py'), expectDefined(script, 'script'));
-  const ended = spawnSync('python3', ['merge.py', 'tiny', 'plain/adapter', 'merged'], {
+  const script = join(import.meta.dirname, '../../assets/export/merge.py');
+  const ended = spawnSync('python3', [script, 'tiny', 'plain/adapter', 'merged'], {
     cwd: folder,
     encoding: 'utf8',
   });

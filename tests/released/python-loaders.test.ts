@@ -1,4 +1,4 @@
-// Runs the Python loader of each released manual on newly trained adapters. It needs CLOISTER_PYTHON, which .ci/peft provides.
+// Runs the current Python loader and that of each released manual on newly trained adapters. It needs CLOISTER_PYTHON, which .ci/peft provides.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,20 +1,16 @@
-// The Python of docs/reference/adapter-format.md, for tests that run it.
+// The Python loader that the manual tells users to copy from assets/export, for tests that run it.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const root = join(import.meta.dirname, '../..');
-const page = readFileSync(join(root, 'docs/reference/adapter-format.md'), 'utf8');
-const blocks = Array.from(page.matchAll(/```python\n(.*?)```/gs), ([, code = '']) => code);
-
-export const blockDefining = (name: string): string => blocks.find((code) => code.includes(`def ${name}(`)) ?? '';
+export const scriptsFolder = join(import.meta.dirname, '../../assets/export');
 
 /** Defines `load`, `predict` and their helpers. */
-export const manualLoader = blocks.filter((code) => code.includes('def ')).join('\n');
+export const manualLoader = readFileSync(join(scriptsFolder, 'load_adapter.py'), 'utf8');
 
-/** An environment in which the loader finds the modules that the manual says to copy. */
+/** An environment in which the loader finds the modules beside it. */
 export const loaderEnvironment = {
   ...process.env,
-  PYTHONPATH: join(root, 'assets/export'),
+  PYTHONPATH: scriptsFolder,
   PYTHONDONTWRITEBYTECODE: '1',
 };

@@ -1,4 +1,4 @@
-// The Python of docs/reference/adapter-format.md gives what Cloister gives.
+// The Python loader of docs/output-formats.md (assets/export/load_adapter.py and classify.py) gives what Cloister gives.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ import { decide, fitDecision } from '../../../src-enclave/ml/tasks/single-label/
 import { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
 import { fittedWordHead, labelledText } from '../../support/word-models.ts';
 import { longLetters } from '../../support/long-letters.ts';
-import { blockDefining } from '../../support/manual-python.ts';
+import { loaderEnvironment as env, manualLoader, scriptsFolder } from '../../support/manual-python.ts';
 import { training } from '../../support/model-cards.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { encodeExamples } from '../../../src-enclave/ml/tasks/index.ts';
@@ -34,14 +34,17 @@ const base = join(root, 'assets/models/minilm-med');
 const withPeft = process.env['CLOISTER_PYTHON'];
 const hasPython = spawnSync('python3', ['--version']).status === 0;
 
-function python(program: string, defined: readonly string[], input: unknown, expression: string): unknown {
-  const code = [
-    ...defined.map(blockDefining),
-    'import json, sys',
-    'given = json.load(sys.stdin.buffer)',
-    `print(json.dumps(${expression}))`,
-  ];
-  return JSON.parse(execFileSync(program, ['-c', code.join('\n')], { input: JSON.stringify(input), encoding: 'utf8' }));
+/** Imports classify.py with stand-ins for its packages, because its text functions need only the standard library. */
+const textFunctions = `
+import sys, types
+for name in ("numpy", "safetensors", "safetensors.numpy", "tokenizers"):
+    sys.modules[name] = types.SimpleNamespace(__version__="0.0")
+from classify import cut, decide, scoped_words, word_logits`;
+
+function python(program: string, imports: string, given: unknown, expression: string): unknown {
+  const code = [imports, 'import json, sys', 'given = json.load(sys.stdin.buffer)', `print(json.dumps(${expression}))`];
+  const input = JSON.stringify(given);
+  return JSON.parse(execFileSync(program, ['-c', code.join('\n')], { input, encoding: 'utf8', env }));
 }
 
 const reading = { maxTokens: 65_536, whole: true, window: 128 } as const;
@@ -60,9 +63,11 @@ function opened() {
 }
 
 it('matches the Python code of the Flower integration', () => {
-  expect(readFileSync(join(root, 'integrations/flower/cloister_flower/windows.py'), 'utf8')).toContain(
-    blockDefining('windows'),
-  );
+  const flower = readFileSync(join(root, 'integrations/flower/cloister_flower/windows.py'), 'utf8');
+  const scripts = readFileSync(join(scriptsFolder, 'classify.py'), 'utf8') + manualLoader;
+  const definitions = flower.match(/^(?:BOUNDARIES|def) .*\n(?: .*\n)*/gm) ?? [];
+  expect(definitions).toHaveLength(6);
+  for (const definition of definitions) expect(scripts).toContain(`${definition}\n`);
 });
 
 it.runIf(hasPython)('cuts the same windows', () => {
@@ -72,7 +77,7 @@ it.runIf(hasPython)('cuts the same windows', () => {
   const tokenize = 'lambda text: [id for word in text.replace("。", "。 ").split() for id in given["ids"][word]]';
   const found = python(
     'python3',
-    ['cut'],
+    textFunctions,
     { cases, ids },
     `[cut(texts, ${tokenize}, 128, len(texts) + 1) for texts in given["cases"]]`,
   );
@@ -93,7 +98,7 @@ it.runIf(hasPython)('finds the same scopes', () => {
   const texts = [...scopedSentences.flat(), ...cases.flat()];
   const expression =
     '[[[word for word, own in scoped_words(text) if own == scope] for scope in range(3)] for text in given]';
-  expect(python('python3', ['decide'], texts, expression)).toEqual(texts.map(wordsByScope));
+  expect(python('python3', textFunctions, texts, expression)).toEqual(texts.map(wordsByScope));
 });
 
 const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
@@ -122,7 +127,7 @@ it.runIf(hasPython).each(['this release', 'many labels', 'pairs', '0.3.0', '0.2.
       ]),
     );
     const expression = '[decide(word_logits(given["tensors"], *texts), given["decision"]) for texts in given["cases"]]';
-    const found = decidedSchema.parse(python('python3', ['decide'], { cases: own, tensors, decision }, expression));
+    const found = decidedSchema.parse(python('python3', textFunctions, { cases: own, tensors, decision }, expression));
     const expected = own.map((texts) => decide(wordLogits(head, texts), decision));
     expect(found).toEqual(
       expected.map(({ label, probabilities }) => [
@@ -165,7 +170,7 @@ it.runIf(withPeft).each(['lora', 'prefix', 'head'] as const)(
     const expression =
       '[predict(*model, *texts) for model in [load(given["base"], given["folder"])] for texts in given["cases"]]';
     const found = decidedSchema.parse(
-      python(withPeft ?? '', ['load', 'windows', 'decide'], { base, folder, cases }, expression),
+      python(withPeft ?? '', 'from load_adapter import load, predict', { base, folder, cases }, expression),
     );
     expect(found.map(([, [share]]) => share)).toEqual(
       cases.map((_, row) =>

@@ -199,13 +199,6 @@ it.each([{}, { curve: bent }])('ONNX of a multi-label model applies a sigmoid to
   await session.release();
 });
 
-it('classify.py contains the same Python functions as the adapter format reference', () => {
-  const read = (path: string): string => readFileSync(join(import.meta.dirname, '../../..', path), 'utf8');
-  const [docs, script] = [read('docs/reference/adapter-format.md'), read('assets/export/classify.py')];
-  for (const name of ['pieces', 'passages', 'cut', 'word_logits', 'along_curve', 'decide_each', 'decide'])
-    expect(script).toContain(new RegExp(`^def ${name}\\(.*\\n(?: .*\\n)+`, 'm').exec(docs)?.[0]);
-});
-
 it.each(['onnx', 'safetensors'] as const)(
   '%s exports the settings of a per-statement model under the names that its loaders expect',
   async (format) => {
