@@ -19,7 +19,7 @@ const disablesTelemetryFirst = /^os\.environ\["ORT_DISABLE_TELEMETRY"\] = "1"$[^
 
 it('the card and the guide ask for a supported tokenizers, and the script turns telemetry off', async () => {
   const folder = await exported(await trainedModel('bert', { pooling: 'mean' }), { format: 'onnx' });
-  for (const page of [join(folder, 'README.md'), join(root, 'docs/guides/export.md')])
+  for (const page of [join(folder, 'README.md'), join(root, 'docs/predict-and-export.md')])
     expect(installCommandIn(page)).toBe('pip install onnxruntime "tokenizers<1" safetensors');
   expect(readFileSync(join(folder, 'classify.py'), 'utf8')).toMatch(disablesTelemetryFirst);
 });
