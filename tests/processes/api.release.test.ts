@@ -1,4 +1,4 @@
-// The package as a program imports it: the examples of docs/reference/api.md, its refusals, and its types beside the product's own.
+// The package as a program imports it: the examples of docs/api.md, its refusals, and its types beside the product's own.
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -23,7 +23,7 @@ it('runs the examples in the API documentation', async () => {
   writeFileSync(join(cwd, 'letters.csv'), ['letter,fell', ...rows].join('\n'));
   const env = { ...process.env, CLOISTER_HOME: join(cwd, 'home') };
   const printed: string[] = [];
-  for (const [, code = ''] of readFileSync(join(root, 'docs/reference/api.md'), 'utf8').matchAll(/```js\n(.*?)```/gs)) {
+  for (const [, code = ''] of readFileSync(join(root, 'docs/api.md'), 'utf8').matchAll(/```js\n(.*?)```/gs)) {
     writeFileSync(join(cwd, 'example.mjs'), code);
     printed.push((await promisify(execFile)(process.execPath, ['example.mjs'], { cwd, env })).stdout);
   }

@@ -21,7 +21,7 @@ it.each([
   { name: 'FieldPrediction', member: "| 'unsure'", added: "| 'later'" },
   { name: 'Adapter', member: '| { readonly notes: readonly string[] }', added: '| { readonly later: number }' },
 ])('the example of $name on the API page compiles after the type has grown', ({ name, member, added }) => {
-  const examples = readFileSync(join(root, 'docs/reference/api.md'), 'utf8').match(/(?<=```ts\n).*?(?=```)/gs);
+  const examples = readFileSync(join(root, 'docs/api.md'), 'utf8').match(/(?<=```ts\n).*?(?=```)/gs);
   const example = examples?.find((code) => code.includes(`{ ${name} }`)) ?? '';
   expect(example).not.toBe('');
   expect(types).toContain(member);
