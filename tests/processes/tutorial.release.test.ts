@@ -1,4 +1,4 @@
-// Runs the commands of docs/tutorials/first-model.md on small made-up files, and those of paper-methods.md on a tiny model.
+// Runs the commands of docs/first-model.md on small made-up files, and those of paper-methods.md on a tiny model.
 
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -33,7 +33,7 @@ it('runs the tutorial from a file to predictions and a simulation', async () => 
   );
   writeFileSync(join(folder, 'letters.csv'), ['id,letter,thrombosis', ...rows].join('\n'));
   writeFileSync(join(folder, 'new.csv'), 'id,letter\n007,A clot in the thigh vein.\n008,A dry cough.\n');
-  const page = readFileSync(join(import.meta.dirname, '../../docs/tutorials/first-model.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../docs/first-model.md'), 'utf8');
   const results: unknown[] = [];
   const commands = Array.from(page.matchAll(/```sh\ncloister (.*)\n```/g), ([, command = '']) => command);
   for (const command of commands) {
@@ -47,7 +47,7 @@ it('runs the tutorial from a file to predictions and a simulation', async () => 
     { kind: 'result', rows: 2, withoutText: 0, labels: [{ label: 'no' }, { label: 'yes' }] },
     { kind: 'result', federated: { accuracy: 1 } },
   ]);
-  const [, privacyFlags] = /add `(--epsilon .*?)`/.exec(page) ?? [];
+  const [, privacyFlags] = /add\s`(--epsilon .*?)`/.exec(page) ?? [];
   const privateRun = `${commands.at(-1)?.replace('federated', 'private')} ${privacyFlags}`;
   expect(warningsIn(run(folder, privateRun))).toEqual([]);
   expect(run(folder, 'answer "A clot in the thigh vein." --adapter mine')).toMatch(/^yes \(probability \d/);
@@ -59,7 +59,7 @@ it('trains a generative model with both methods, and queries it', async () => {
   const model = join(folder, 'decoder');
   await writeRandomModel(model, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
   copyFileSync(assetPath('samples', 'sample-answers.jsonl'), join(folder, 'sample-answers.jsonl'));
-  const page = readFileSync(join(import.meta.dirname, '../../docs/tutorials/paper-methods.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../docs/paper-methods.md'), 'utf8');
   const outputs = [...page.matchAll(/^cloister (?!model add)(.*)/gm)].map(([, command = '']) =>
     run(folder, command.replace('SmolLM2-135M-Instruct', model)),
   );

@@ -1,4 +1,4 @@
-// Follows docs/tutorials/model-in-use.md with its own files, and checks that it uses exactly the controls that the page names.
+// Follows the app steps of docs/first-model.md with its own files, and checks that it uses exactly the controls that the page has in bold.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { expect, openDialog, test, withApp } from './app-fixture.ts';
 import { choose } from './permission-form.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const tutorial = readFileSync(join(root, 'docs/tutorials/model-in-use.md'), 'utf8').replaceAll(/\s+/g, ' ');
+const tutorial = readFileSync(join(root, 'docs/first-model.md'), 'utf8').replaceAll(/\s+/g, ' ');
 
 test('the tutorial leads from a file to a model in use', { tag: '@release' }, async () => {
   test.setTimeout(900_000);
