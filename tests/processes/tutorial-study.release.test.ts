@@ -1,4 +1,4 @@
-// Follows docs/tutorials/first-study.md with an ordinary server. tutorial-study.soak.test.ts follows it with the attested image.
+// Follows docs/first-study.md with an ordinary server. tutorial-study.soak.test.ts follows it with the attested image.
 
 import { expect, it } from 'vitest';
 import { followStudyTutorial, hasPrograms } from '../support/study-tutorial.ts';

@@ -1,4 +1,4 @@
-// Follows docs/tutorials/first-study.md with the attested image, under QEMU with a software TPM. It needs the packages that the page names.
+// Follows docs/first-study.md with the attested image, under QEMU with a software TPM. It needs the packages that the page names.
 
 import { expect, it } from 'vitest';
 import { followStudyTutorial, hasPrograms } from '../support/study-tutorial.ts';

@@ -1,4 +1,4 @@
-// Runs the commands of docs/tutorials/first-study.md in bash. Only the port differs, and Ash joins on the command line, as the page allows.
+// Runs the commands of docs/first-study.md in bash. Only the port differs, and Ash joins on the command line, as the page allows.
 // tests/e2e/electron/whole-design.spec.ts takes the page's steps in the app.
 
 import { spawn, spawnSync } from 'node:child_process';
@@ -10,7 +10,7 @@ import { freePort } from './free-port.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const root = join(import.meta.dirname, '../..');
-const page = readFileSync(join(root, 'docs/tutorials/first-study.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/first-study.md'), 'utf8');
 const PATH = `${dirname(process.execPath)}:${process.env['PATH']}:/usr/sbin`;
 
 export const hasPrograms = (...programs: readonly string[]): boolean =>
@@ -26,10 +26,11 @@ function commandsOf(heading: string): string {
 type Server = 'attested' | 'ordinary';
 
 function scriptFor(server: Server): string {
-  if (server === 'ordinary') return ['1.', 'The short way', 'A second study', '7.'].map(commandsOf).join('');
+  const start = server === 'ordinary' ? ['The short way'] : ['2.', '3.', '4.'];
+  const end = server === 'ordinary' ? ['A second study', '7.'] : ['7.'];
   const joinAsAsh = 'take_part ash\nwait $! || true\n';
   const train = commandsOf('6.').replace('cloister office', 'take_part ash --members-code "$code"\ncloister office');
-  return [...['1.', '2.', '3.', '4.', '5.'].map(commandsOf), joinAsAsh, train, commandsOf('7.')].join('');
+  return [...['1.', ...start, '5.'].map(commandsOf), joinAsAsh, train, ...end.map(commandsOf)].join('');
 }
 
 /** Follows the tutorial until a command fails, checks what the page promises, and returns the output of one hospital. */
