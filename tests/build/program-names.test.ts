@@ -17,7 +17,7 @@ it('the program is named Cloister on macOS, and cloister elsewhere', () => {
   expect(['mac', 'win', 'linux'].map(programName)).toEqual(['Cloister', 'cloister', 'cloister']);
 });
 
-it.each(['.github/workflows/installers.yml', 'docs/guides/deploying.md'])(
+it.each(['.github/workflows/installers.yml', 'docs/deploy.md'])(
   '%s spells the program names as electron-builder does',
   (path) => {
     const spellings = (pattern: RegExp) => [...new Set(read(path).match(pattern))];
