@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the study of docs/guides/unattested.md twice on the sample letters, with the server, the office and four hospitals in separate network
+# Runs the unattested study of docs/create-a-study.md twice on the sample letters, with the server, the office and four hospitals in separate network
 # namespaces behind nginx. The second run has 50 ms of delay in each direction, and one hospital is cut off for a while. Both must end with
 # the same model. It needs root, ip, nginx, openssl and jq.
 #
@@ -32,7 +32,8 @@ on() {
 cloister() { on "$host" node "$root/bin/cloister.js" "$@"; }
 guide() { # COMMAND, further flags
   local line
-  line=$(grep "^cloister $1 " "$root/docs/guides/unattested.md" | sed "s/study.example.org/$server/; s/ash\.cloister/$host.cloister/")
+  line=$(sed -n '/^## Use an unattested server$/,/^## /s/^ *//p' "$root/docs/create-a-study.md" |
+    grep "^cloister $1 " | sed "s/study.example.org/$server/; s/ash\.cloister/$host.cloister/")
   eval "$line" '"${@:2}"'
 }
 # Waits for a command to succeed, for at most half an hour.

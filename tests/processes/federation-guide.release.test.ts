@@ -1,5 +1,5 @@
-// docs/guides/running-a-study.md, command by command, on real processes. Added to what the page says: a small model, an address on this computer,
-// and as flags what a person would be asked.
+// docs/create-a-study.md and docs/join-a-study.md, command by command, on real processes. Added to what the pages say: a small model, an address
+// on this computer, and as flags what a person would be asked. tests/bench/unattested.sh runs the section on unattested servers.
 
 import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -15,12 +15,15 @@ import { openStewardData, prepareStore, writePassphrase } from '../support/stewa
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
-const guide = readFileSync(join(import.meta.dirname, '../../docs/guides/running-a-study.md'), 'utf8');
-const unrun = new Set(guide.match(/^cloister .*/gm));
+const page = (name: string): string => readFileSync(join(import.meta.dirname, '../../docs', name), 'utf8');
+const guide =
+  page('create-a-study.md').replace(/^## Use an unattested server$.*?(?=^## )/ms, '') + page('join-a-study.md');
+const commands = (guide.match(/^ *cloister .*/gm) ?? []).map((line) => line.trim());
+const unrun = new Set(commands);
 
-/** The words of the first command of the page that has this in it. */
+/** The words of the first command of the pages that has this in it. */
 function command(part: string): readonly string[] {
-  const line = guide.match(/^cloister .*/gm)?.find((one) => one.includes(part));
+  const line = commands.find((one) => one.includes(part));
   if (line === undefined) throw new Error(`the guide has no command with ${part}`);
   unrun.delete(line);
   return (line.match(/"[^"]*"|\S+/g) ?? []).slice(1).map((word) => word.replaceAll('"', ''));
