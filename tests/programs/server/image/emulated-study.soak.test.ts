@@ -1,5 +1,5 @@
-// docs/guides/server.md, command by command: the image under QEMU's software emulation with OVMF and swtpm, on loopback, and then on the devices
-// and disk formats of docs/guides/server-platforms.md. It takes over an hour of one core, and the packages that the page names.
+// build/server/walk-through.sh, part by part: the image under QEMU's software emulation with OVMF and swtpm, on loopback, and then on the devices
+// and disk formats of the platforms in docs/server.md. It takes over an hour of one core, and the packages that the script names.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -34,24 +34,25 @@ async function run(script: string, cwd: string): Promise<void> {
   expect(code, readFileSync(join(cwd, 'shell.log'), 'utf8').slice(-4000)).toBe(0);
 }
 
-const page = readFileSync(join(root, 'docs/guides/server.md'), 'utf8');
-const commandsOf = (text: string): string =>
-  [...text.matchAll(/^```sh\n(.*?)^```/gms)].map(([, block]) => block).join('');
-const section = (from: string, to: string): string => commandsOf(page.slice(page.indexOf(from), page.indexOf(to)));
+const walkThrough = readFileSync(join(root, 'build/server/walk-through.sh'), 'utf8');
 
-/** Runs the commands that every study needs, up to step 5, and then the given ones. */
+/** Returns the commands in one of the script's functions, so that a test can change them. */
+function commandsOf(name: string): string {
+  const commands = new RegExp(String.raw`^${name}\(\) \{\n(.*?)^\}`, 'ms').exec(walkThrough)?.[1];
+  if (commands === undefined) throw new Error(`the script has no function ${name}`);
+  return commands;
+}
+
+/** Runs the script's steps that every study needs, and then the given commands. */
 async function follow(more: string): Promise<{ folder: string; text: (name: string) => string }> {
   const folder = temporaryFolder();
-  const commands = section('# Running a server', '**6. ') + more;
-  const onFreePorts = commands
-    .replaceAll(/(?<!10\.0\.2\.10[01]:)7443/g, String(await freePort()))
-    .replaceAll('7500', String(await freePort()));
-  await run(onFreePorts, folder);
+  const ports = `SERVER_PORT=${await freePort()} ACCELERATOR_PORT=${await freePort()}`;
+  await run(`${ports}\nsource "$checkout/build/server/walk-through.sh"\nprepare\n${more}`, folder);
   return { folder, text: (name) => readFileSync(join(folder, name), 'utf8') };
 }
 
 it.skipIf(!hasTools)('three hospitals refuse a modified image, and finish a study with the genuine one', async () => {
-  const { folder, text } = await follow(section('**6. ', '## Method 2 in the image'));
+  const { folder, text } = await follow('study');
   const image = JSON.parse(text('image/image.json'));
 
   expect(text('server.log')).toContain(`release ${ownRelease().digest}`);
@@ -129,7 +130,7 @@ const splitModels = [
 
 for (const { model, arithmetic, isThere, hasStateDisk, change } of splitModels)
   it.skipIf(!hasTools || !isThere)(`the image trains ${model} with method 2 and SPF, in ${arithmetic}`, async () => {
-    const { folder, text } = await follow(change(section('## Method 2 in the image', '## A hospital in the image')));
+    const { folder, text } = await follow(change(commandsOf('method_2')));
     expect(text('split.log')).toContain(`"arithmetic":"${arithmetic}"`);
     expect(text('split.log')).not.toContain('engine-fallback');
     expect(text('ash-split.log')).toMatch(/tpm2.*SIMULATED/s);
@@ -149,10 +150,7 @@ it.skipIf(!hasTools)(
   'a hospital in the image trains with method 1, over one-time pads that end inside the server’s image',
   async () => {
     const { folder, text } = await follow(
-      section('## A hospital in the image', '## The image').replace(
-        'kill $accelerator',
-        'cat /proc/$accelerator/io > accelerator.io\n$&',
-      ),
+      commandsOf('method_1').replace('kill $accelerator', 'cat /proc/$accelerator/io > accelerator.io\n$&'),
     );
     expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds.*no adapter leaves/s);
     expect(globSync('attested/results/final/adapter_model.safetensors', { cwd: folder })).toHaveLength(1);

@@ -1,4 +1,4 @@
-/* The helper program of the nsm evidence provider (docs/reference/evidence-providers.md). */
+/* The helper program of the nsm evidence provider (docs/server.md). */
 /* cc -O2 -static -o nsm-helper nsm-helper.c */
 #include <fcntl.h>
 #include <stdint.h>
