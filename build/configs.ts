@@ -1,5 +1,7 @@
 // The four bundles of the app. Node's are ES modules without code of the renderer; the enclave is bundled apart from
 // main, so that neither holds the other's code. File names of entries are fixed: the processes look for each other by them.
+//
+// Vite is called directly. With electron-vite, the enclave would be another entry of main and share its chunks.
 
 import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';

@@ -1,5 +1,5 @@
 // Chooses how the app starts its child processes. They are Electron utility processes, except that processes which hold patient records run
-// in the enclave's own executable if the package has one (docs/decisions/0021-the-enclave-is-a-program-of-its-own-on-windows.md).
+// in the enclave's own executable if the package has one (docs/design.md#confinement).
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-// Holds this process's folder keys (docs/decisions/0053-folders-are-sealed.md). While a folder is sealed, `writeFileAtomically` and journals
+// Holds this process's folder keys (docs/design.md#encryption-at-rest). While a folder is sealed, `writeFileAtomically` and journals
 // encrypt every file in it that is not listed as plain, and `readIfThere` decrypts it. The keys are state of the process, instead of
 // arguments, so that code which writes a new kind of file cannot forget them.
 

@@ -1,6 +1,9 @@
 // Fills the templates of a catalogue with a message's arguments. It renders every text of the product. A template has `{{name}}`,
 // `{{name, format}}` with a format from this file, and plural keys ending in `_one` and `_other`, which the argument `count` selects.
 // `$t(section.key)` includes another message. A key ending in `_terminal` is the English wording for the terminal, which may name flags.
+//
+// The syntax is a subset of i18next's. That library is not used, because a value that contains `$t(`, such as a file's name, could garble a
+// message. Only the plural forms of English and German exist; a language with more needs `Intl.PluralRules`.
 
 import type { Phrase, Wording } from '../base/failure.ts';
 import { formatIn, type Format } from './number-format.ts';

@@ -1,4 +1,4 @@
-// Names the built-in encoders and chooses between them (docs/decisions/0028-the-clinical-encoder-is-a-lora.md).
+// Names the built-in encoders and chooses between them (docs/design.md#models-in-other-programs).
 
 import { type Task, classifiesOneText } from '../schemas/tasks/index.ts';
 
@@ -31,6 +31,8 @@ type ScriptFlags = { readonly adapter?: unknown; readonly dora?: unknown; readon
  * @param flags The flags of a command or library call, whose script may expect an adapter for the general encoder. The app passes none.
  */
 export function defaultModel(task: Task, { adapter = 'lora', dora, flower }: ScriptFlags = {}): string {
+  // One PEFT adapter cannot hold both a LoRA and a prefix or prompt, and DoRA rescales the weights. Python hospitals in a Flower study hold
+  // the general encoder and check its hash.
   const canFold = (adapter === 'lora' && dora !== true) || adapter === 'head';
   return classifiesOneText(task) && canFold && flower === undefined ? notesModel : generalModel;
 }

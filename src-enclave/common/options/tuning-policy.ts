@@ -1,5 +1,5 @@
-// The constants of fine-tuning. `planTuning` (ml/training/linear/tuning-plan.ts) applies them to a training, and docs/explanations/recipe.md
-// explains them. An unfinished run or study of the last release must keep its numbers, so a value that changes moves into `TuningPolicy`.
+// The constants of fine-tuning. `planTuning` (ml/training/linear/tuning-plan.ts) applies them to a training (docs/design.md#fine-tuning).
+// An unfinished run or study of the last release must keep its numbers, so a value that changes moves into `TuningPolicy`.
 
 import { z } from 'zod';
 import { hasOffsets, specOf, supports, type Task } from '../schemas/tasks/index.ts';
@@ -16,7 +16,10 @@ export const tuningConstants = {
    * size on, they are multiplied by this factor.
    */
   wideEntityModel: { minHiddenSize: 768, rateFactor: 1 / 4 },
-  /** The largest factor by which the server extends a round's update. More would diverge if all hospitals reached the same optimum. */
+  /**
+   * The largest factor by which the server extends a round's update, which averaging the hospitals' noisy steps has shortened. More would
+   * diverge if all hospitals reached the same optimum.
+   */
   maxServerRate: 2,
   /** The default share of steps in which the learning rates rise. */
   warmupFraction: 0.06,
@@ -29,7 +32,10 @@ export const tuningConstants = {
     minUnsolvedRows: 200,
     /** The stage leaves a task unsolved if its held-out loss exceeds this fraction of the label prior's. */
     unsolvedLossShare: 0.85,
-    /** Fine-tuning after the stage begins no further epoch once it has taken this many steps, unless the user set the epochs. */
+    /**
+     * Fine-tuning after the stage begins no further epoch once it has taken this many steps, unless the user set the epochs. A limit within
+     * an epoch would leave some patients out at random.
+     */
     ampleSteps: 2000,
   },
   longTexts: {

@@ -1,5 +1,5 @@
 // The messages with which hospitals exchange their own keys through the server, and agree on the secret that they share. They precede
-// everything else on a connection, if the terms have `ownKeys` (docs/decisions/0033-hospitals-make-their-own-keys.md).
+// everything else on a connection, if the terms have `ownKeys` (docs/design.md#hospitals-keys).
 
 import { z } from 'zod';
 import { nameInStudySchema } from '../schemas/study/count-terms.ts';

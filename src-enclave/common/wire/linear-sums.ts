@@ -11,7 +11,10 @@ import { minShownCount } from '../schemas/study/count-terms.ts';
  */
 export const minTermPeople = minShownCount;
 
-/** The variants of the linear stage, as plans and terms record them. `sparse` is for many labels (docs/decisions/0036-many-labels.md). */
+/**
+ * The variants of the linear stage, as plans and terms record them. `sparse` is for many labels, where dense word weights would force the
+ * vocabulary to shrink, so that rare labels would lose their words.
+ */
 const revisions = { extractor: 2, dense: 4, sparse: 5 } as const;
 export const extractorRevision = revisions.extractor;
 export const maxDenseLabels = 32;

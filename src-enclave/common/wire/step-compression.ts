@@ -1,4 +1,7 @@
-// Decides with how many bits each trained tensor travels in a synchronous step (docs/decisions/0059-steps-are-quantised.md).
+// Decides with how many bits each trained tensor travels in a synchronous step (docs/design.md#synchronous-training).
+//
+// Heads are not quantised, because they are small, and a fitted head's weights cancel a large mean. A prefix's gradients keep 32 bits in a
+// secure sum, because they have no typical size from which a fixed scale could follow.
 
 import { z } from 'zod';
 import { elementCount } from '../base/named-tensors.ts';

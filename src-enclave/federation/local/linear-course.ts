@@ -1,6 +1,5 @@
-// The classifier's recipe (docs/explanations/recipe.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
-// linear stage as one site. Whichever round's adapter is kept, it is combined with that stage
-// (docs/decisions/0031-a-split-server-is-one-site.md).
+// The classifier's recipe behind the cut of a split model. The server holds the rows of all hospitals, so it fits the linear stage as one
+// site. Whichever round's adapter is kept, it is combined with that stage (docs/design.md#split-studies).
 
 import { isDeepStrictEqual } from 'node:util';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';

@@ -1,5 +1,7 @@
-// Keeps SPF's deltas out of a split study's rounds (docs/decisions/0051-sparse-deltas-stay-on-the-server.md). In a round's adapter, each
-// delta is replaced by a reference: a vector with its shape and the bytes of its SHA-256. The adapter's hash therefore still covers it.
+// Keeps SPF's deltas out of a split study's rounds. In a round's adapter, each delta is replaced by a reference: a vector with its shape
+// and the bytes of its SHA-256. The adapter's hash therefore still covers it.
+//
+// With a large model the deltas exceed the size of a message, and hospitals need them only to test the final model.
 
 import { join } from 'node:path';
 import { failureFor, failureMessage } from '../../common/i18n/failure-messages.ts';

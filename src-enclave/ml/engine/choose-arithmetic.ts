@@ -1,5 +1,5 @@
 // Decides which integer arithmetics suit this computer, from the features of its processor and the runtime, and which models tolerate int8.
-// Nothing here may depend on time or load (docs/decisions/0047-arithmetic-is-chosen-by-rule.md). The cache only avoids repeating self-tests.
+// Nothing here may depend on time or load (docs/design.md#arithmetic). The cache only avoids repeating self-tests.
 
 import { join } from 'node:path';
 import { z } from 'zod';

@@ -1,6 +1,6 @@
 // Derives the default batch size, epochs, learning rates and warm-up from the number of rows. It serves all training with a single
 // optimiser: centralised training, and synchronous training, where `rows` is the total of all hospitals. The functions are pure, so the
-// recipe can be recomputed wherever it is needed. docs/explanations/recipe.md describes the rules.
+// recipe can be recomputed wherever it is needed. An adapter needs many small steps, so a small dataset must get enough of them.
 
 import type { Task } from '../../common/schemas/results/run-events.ts';
 import type { TrainingNumber } from '../../common/schemas/recipe.ts';

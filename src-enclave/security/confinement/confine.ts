@@ -1,5 +1,5 @@
 // Confines a process before it reads any record. The process gives up the network and all files that it does not need, and then tests that
-// access is really gone (docs/decisions/0023-a-process-confines-itself.md).
+// access is really gone (docs/design.md#confinement).
 
 import { readdir } from 'node:fs/promises';
 import { adminRuleFile, readAdminRule } from '../../common/base/admin-rule.ts';

@@ -1,5 +1,5 @@
-// The stored data's keys, and the keys that are derived from them (docs/decisions/0066-a-new-passphrase-replaces-the-key.md). The newest
-// one encrypts. The former ones still open what lies outside the vault, and the first one defines the hashes that must never change.
+// The stored data's keys, and the keys that are derived from them (docs/design.md#encryption-at-rest). The newest one encrypts. The former
+// ones still open what lies outside the vault, and the first one defines the hashes that must never change.
 
 import { hkdfSync } from 'node:crypto';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';

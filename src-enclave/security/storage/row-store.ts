@@ -1,6 +1,8 @@
 // Keeps the large fields of many rows (texts, tokens, vectors, features) in bounded memory. The first rows stay as they are. Later ones are
-// replaced by objects with the same fields, whose getters read from an encrypted temporary file, so results do not depend on where a row is
-// (docs/decisions/0035-rows-overflow-to-disk.md). Spreading a stored row reads it into memory: use `withFields` for a copy that is kept.
+// replaced by objects with the same fields, whose getters read from an encrypted temporary file, so results do not depend on where a row
+// is. Spreading a stored row reads it into memory: use `withFields` for a copy that is kept.
+//
+// A file is closed when its last row is garbage-collected, because rows have no single owner.
 
 import { deserialize, serialize, setFlagsFromString } from 'node:v8';
 import { roundUp } from '../../common/base/round-up.ts';

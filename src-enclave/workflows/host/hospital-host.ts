@@ -47,8 +47,9 @@ const officeProgram = fileURLToPath(
 );
 
 /**
- * Makes glibc return large blocks to the system immediately, instead of keeping what a training step has freed. This halves the memory that
- * several hospitals need on one computer (docs/decisions/0009). Huge pages make it cheap to allocate the blocks again.
+ * Makes glibc return large blocks to the system immediately, instead of keeping what a training step has freed. Simulated hospitals take
+ * turns, and each would otherwise hold a training's memory while it waits. Smaller thresholds would cost CPU time in every step. Huge pages
+ * make it cheap to allocate the blocks again.
  */
 export const allocatorSettings = {
   MALLOC_MMAP_THRESHOLD_: '1048576',

@@ -1,5 +1,6 @@
-// Estimates the time, traffic and memory of a study for one hospital on this computer. It runs before approval, so it reads no records.
-// The speed is measured on synthetic tokens.
+// Estimates the time, traffic and memory of a study for one hospital on this computer. It runs before approval, so it reads no records. The
+// speed is measured on synthetic tokens with the built-in model, because loading a large model takes minutes, and fails on the very
+// computers that need the warning.
 
 import { bufferBytes } from '../../common/base/memory.ts';
 import { withInt4Weights, withInt8Weights } from '../../ml/model/checkpoint.ts';

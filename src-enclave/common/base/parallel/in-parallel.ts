@@ -1,6 +1,8 @@
 // Runs a job over many items, in chunks. It begins on the calling thread, times the work, and moves it to worker threads if enough is
 // left. Results keep the order of the items and sums are exact, so neither depends on the number of threads. Only a few chunks for each
 // thread are in memory at a time.
+//
+// Workers start according to the measured time instead of the number of rows, because a row can take from microseconds to seconds.
 
 import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../expect.ts';

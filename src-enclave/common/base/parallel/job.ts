@@ -1,4 +1,7 @@
 // Defines work on rows that any thread can do, and the messages of the worker threads that do it (programs/support/job-worker.ts).
+//
+// To add a job, name it here and in programs/support/row-worker.ts (job-worker.ts if a server runs it), and test it with
+// `expectSameWithWorkers`.
 
 import type { PlainFailure } from '../failure.ts';
 

@@ -1,6 +1,7 @@
-// The worker threads that a process uses for work on rows (docs/decisions/0040-rows-are-spread-over-threads.md). They start only when
-// there is enough work, and end when it has stopped, which frees their memory. A process reads rows only after it has confined itself, so
-// its workers inherit the confinement.
+// The worker threads that a process uses for work on rows. They start only when there is enough work, and end when it has stopped, which
+// frees their memory. A process reads rows only after it has confined itself, so its workers inherit the confinement.
+//
+// The engine's threads cannot serve instead: an import has no engine, and they would keep the word lists in memory for a whole run.
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';

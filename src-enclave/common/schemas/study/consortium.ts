@@ -1,5 +1,5 @@
 // What a consortium's parties exchange outside its studies: the hospitals' cards, revoked identities and encrypted offers
-// (docs/decisions/0068-a-consortium-is-an-office-key.md).
+// (docs/design.md#consortia).
 
 import { z } from 'zod';
 import { failureCodes } from '../../base/failure.ts';

@@ -120,7 +120,10 @@ export type TaskSpec = {
     readonly prefixRate?: number;
     /** The virtual tokens of P-tuning v2, if the task has its own number. Runs and studies record it. */
     readonly prefixTokens?: number;
-    /** If set, LoRA's steps under secure aggregation grow up to `maxRows` rows, so that a large dataset needs only `ampleSteps` of them. */
+    /**
+     * If set, LoRA's steps under secure aggregation grow up to `maxRows` rows, so that a large dataset needs only `ampleSteps` of them.
+     * Every hospital sends a whole gradient in each step, so this limits the traffic.
+     */
     readonly secureSteps?: { readonly maxRows: number; readonly ampleSteps: number } | undefined;
   };
   readonly lacks: readonly Feature[];

@@ -1,4 +1,6 @@
 // Turns a statement into the register's entries. What a nightly file only repeats is not recorded again.
+//
+// An undated refusal counts from its arrival, so an old file would undo every later consent if its statement were not remembered.
 
 import { sha256Hex } from '../../../common/base/digest.ts';
 import type { DecisionScope } from '../../../common/schemas/datasets/patient-consent.ts';

@@ -1,4 +1,5 @@
-// The register of patients' decisions in memory (docs/decisions/0057). It is immutable, so a change can be previewed on a copy.
+// The register of patients' decisions in memory (docs/design.md#the-register-of-decisions). It is immutable, so a change can be previewed
+// on a copy.
 
 import { assertNever } from '../../../common/base/expect.ts';
 import { type DecisionScope, hospitalIdKind, ownIdKind } from '../../../common/schemas/datasets/patient-consent.ts';

@@ -1,5 +1,5 @@
-// Reconciles the stored data with the audit log, so that each has every lasting entry of the other (docs/decisions/0056). Every step can be
-// repeated, and the bookmark moves last, so a process may be killed at any point.
+// Reconciles the stored data with the audit log, so that each has every lasting entry of the other (docs/design.md#restores). Every step
+// can be repeated, and the bookmark moves last, so a process may be killed at any point.
 
 import { auditEventSchema } from '../../../common/schemas/datasets/audit-event.ts';
 import type { AuditChain } from '../../../security/ledger/audit-chain.ts';

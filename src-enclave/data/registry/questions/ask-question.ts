@@ -1,5 +1,7 @@
 // Registers a further question about a dataset's letters. The new dataset has the usable letters with their redaction, record IDs and sets,
-// and reads later files in the same way. The register applies every patient's decision to both (docs/decisions/0061).
+// and reads later files in the same way. The register applies every patient's decision to both (docs/design.md#questions).
+//
+// A permission is not copied, because a steward signed it for one dataset.
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { type DatasetCard, type DatasetRow, isSignedOff } from '../../../common/schemas/datasets/dataset.ts';

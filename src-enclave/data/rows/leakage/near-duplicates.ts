@@ -1,5 +1,7 @@
 // Decides from two rows' sketches whether they are near-duplicates. They must share most of their word trigrams, and also half of those
 // that are not boilerplate, so that letters of different patients do not match merely because they were written from one template.
+//
+// An index of all trigrams would be exact, but would take as much memory as the texts, and quadratic time if letters share sentences.
 
 import type { RowIndex } from './row-index.ts';
 import { sketchBins } from './text-signatures.ts';

@@ -1,7 +1,9 @@
 // Emits integer products with frozen matrices that are stored as int8 rows (int8-rows.ts; Jacob et al. 2018, section 2.2). Activations are
 // quantised with one scale per row, so large values in one text do not reduce the precision of the others. The sums are exact integers and
-// so do not depend on the number of threads. A second byte can hold each activation's rounding error
-// (docs/decisions/0055-int8-training-is-rotated.md).
+// so do not depend on the number of threads. A second byte can hold each activation's rounding error.
+//
+// A few very large values set the step of a whole row, which makes the gradients of most language models useless. A wide model can need
+// both the second byte and a rotation (../rotated-weights.ts); a narrow one gains little from the second byte.
 
 import type { ScaledRows } from './scaled-rows.ts';
 import type { NodeWriter } from './node-writer.ts';

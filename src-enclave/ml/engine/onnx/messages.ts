@@ -58,8 +58,8 @@ export type Provider = 'cpu' | GpuProvider;
 
 /**
  * With `speed`, one session serves all batch shapes, and keeps a memory arena and its own pre-packed weights. `medium` is the same, but all
- * sessions share one copy of the weights. With `low`, each shape has its own session, which releases its memory after every run. Results
- * with `speed` may differ from the others in the last bits.
+ * sessions share one copy of the weights. With `low`, each shape has its own session, which releases its memory after every run, because an
+ * arena for each shape would take gigabytes. Results with `speed` may differ from the others in the last bits.
  */
 export type MemorySetting = 'speed' | 'medium' | 'low';
 

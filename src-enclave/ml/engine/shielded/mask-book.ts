@@ -1,6 +1,8 @@
 // Prepares the one-time pads for a program's outsourced matrix products in advance, so that the pads are multiplied by the matrices while
-// the enclave does other work. Each pad is used once and then overwritten. Pads exist only in memory
-// (docs/decisions/0011-mask-books-stay-in-memory.md).
+// the enclave does other work. Each pad is used once and then overwritten. Pads exist only in memory.
+//
+// Storing pads on disk would save no arithmetic, and would take gigabytes for a short run. A disk also cannot be overwritten reliably, and
+// a pad together with the accelerator's view reveals the activations.
 
 import type { Exchanger, PadPage } from './exchanger.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';

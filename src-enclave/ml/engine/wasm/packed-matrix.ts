@@ -4,6 +4,8 @@
 //
 // A weight is the row's scale times an integer. That integer is the stored quantised value (a "step") or, with groups, step · factor +
 // offset. Each group starts with a word that has the factor in its low half and the offset in its high half, both in fixed point.
+//
+// Matrices stay quantised because a large model fits in memory only that way, and the time to generate a token depends on the bytes read.
 
 import { lineBytes, panelColumns, stretchColumns } from './sizes.ts';
 

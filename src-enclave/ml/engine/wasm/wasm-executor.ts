@@ -1,6 +1,7 @@
 // The executor for `--arithmetic int16`. It multiplies frozen matrices in 16-bit integers and computes everything else in float32, with
-// WebAssembly kernels generated for each program (docs/decisions/0014-kernels-of-our-own.md). Results are bit-identical for any number of
-// threads.
+// WebAssembly kernels generated for each program (docs/design.md#arithmetic). Results are bit-identical for any number of threads.
+//
+// The kernels do not use 8-bit dot products. V8 13.6 accelerates those only with AVX-VNNI, and they would round activations to 7 bits.
 
 import { expectDefined, expectPositiveInteger } from '../../../common/base/expect.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';

@@ -1,5 +1,8 @@
 // The window head of entity recognition: a linear layer over the previous, the current and the next token. PEFT and transformers cannot
-// load it, and their standard token classifier is trained beside it (docs/decisions/0058-entities-have-two-heads.md).
+// load it, and their standard token classifier is trained beside it (docs/design.md#models-in-other-programs).
+//
+// With a head on one token, the adapter must learn where entities begin, which a prefix or half a model does poorly. The two heads share no
+// weights, because that makes the window head less accurate. There are no transition scores, because they can merge adjacent entities.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';

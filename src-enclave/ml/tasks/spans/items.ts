@@ -1,5 +1,7 @@
 // Divides a text into the list items and paragraphs that an entity cannot cross. These rules are part of the adapter format
 // (`Reading.tagger`), and assets/export/note_statements.py has them in Python.
+//
+// Rules find these boundaries, because a model that was trained on prose has never seen a list.
 
 import { linesOf, type Line } from '../../../common/notes/lines.ts';
 import { endsWithStop, startsLower, startsUpper, textOf } from '../../../common/notes/words.ts';

@@ -1,5 +1,7 @@
-// The assertion model: the first layers of the built-in encoder, with a LoRA and a head that classifies tokens (docs/decisions/0042). It
-// reads one sentence at a time in int16, so that a result depends neither on a run's options nor on the other letters.
+// The assertion model: the first layers of the built-in encoder, with a LoRA and a head that classifies tokens. It reads one sentence at a
+// time in int16, so that a result depends neither on a run's options nor on the other letters.
+//
+// Its results are features of stored extractors, so new weights need a new flag in the terms and in the extractor.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { softmax } from '../../../common/base/softmax.ts';

@@ -1,5 +1,5 @@
 // Adapts the batch size to the amount of data if the user did not set it. Small datasets need small batches, because an adapter hardly
-// moves in twenty steps, however large they are (docs/explanations/recipe.md).
+// moves in twenty steps, however large they are.
 
 import type { StudyRecipe } from '../../../common/schemas/study/study.ts';
 import { Trainer } from '../trainer.ts';

@@ -1,5 +1,7 @@
 // Chooses the windows of a long text that a fine-tuning step reads. The current head scores the cached vectors of the frozen model, so the
 // choice needs no pass through the model and no word statistics, and a repeated step reads the same windows.
+//
+// Batches are not balanced by label, because that would reveal a hospital's label counts.
 
 import { createRandom } from '../../../common/base/random.ts';
 import { sumBy } from '../../../common/base/sums.ts';

@@ -1,5 +1,8 @@
 // Lets a head start from the descriptions of its labels (../head-first/described-head.ts). The L2 penalty pulls its weights toward the
 // descriptions instead of toward zero, so few rows change little and many rows decide for themselves.
+//
+// An ordinary head is fitted beside this one. Pooling over windows is not convex, so a head that starts from an unrelated description can
+// stay at the wrong statements.
 
 import type { NamedTensor } from '../../../common/base/named-tensors.ts';
 import { dot } from '../../../common/base/sums.ts';

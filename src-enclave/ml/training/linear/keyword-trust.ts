@@ -1,4 +1,4 @@
-// Decides from the labels how far the keywords of the descriptions can be trusted (docs/explanations/recipe.md).
+// Decides from the labels how far the keywords of the descriptions can be trusted.
 
 import { meanOf, sumBy, sumOf } from '../../../common/base/sums.ts';
 import { keywordFeatures } from '../../model/heads/keyword-head.ts';

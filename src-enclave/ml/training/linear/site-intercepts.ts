@@ -1,6 +1,8 @@
-// A hospital adds its own intercept to the logits in every loss: the amount by which its log-odds of a label exceed those of the whole study.
-// A letterhead then explains nothing that the intercept has not (docs/decisions/0052-hospitals-have-intercepts.md). It is never sent.
-// The server of a split study has the labels, and computes the intercepts itself.
+// A hospital adds its own intercept to the logits in every loss: the amount by which its log-odds of a label exceed those of the whole
+// study. A letterhead then explains nothing that the intercept has not (docs/design.md#the-linear-stage). It is never sent. The server of a
+// split study has the labels, and computes the intercepts itself.
+//
+// An intercept is computed from label counts instead of being fitted, so a response still depends only on the request.
 
 import { isForManyLabels, revisionFor } from '../../../common/wire/linear-sums.ts';
 import { hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';

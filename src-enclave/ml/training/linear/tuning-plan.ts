@@ -85,6 +85,7 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
   const hasDefaultLimit = facts !== null && (mode === 'local-only' || mode === 'split');
   const maxRestarts = hasDefaultLimit || divergence ? tuningConstants.collapse.maxRestarts : (restarts ?? 0);
   return {
+    // A study's terms state its rounds, so only the study office may end it sooner. The validation set still rejects a worse adapter.
     skipsIfSolved: (mode === 'train' || mode === 'local-only') && facts !== null && !settings.isTuningAsked,
     isLong,
     maxEpochs: isLong && areEpochsOpen ? epochsOverLongTexts(settings, facts) : undefined,
@@ -93,11 +94,13 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
     readsKeyPassages: isLong && !facts.isUnsolved && !hasRandomHead,
     rateDivisor: rateDivisorFor(settings, hasRandomHead),
     maxServerRate: hasRandomHead ? 1 : maxServerRate,
+    // In rounds, the server sees neither the losses nor the gradients of single steps, and one hospital cannot restart the shared adapter.
     maxRestarts: mode === 'rounds' ? 0 : maxRestarts,
     // The thresholds of a collapse assume one label for each text.
     detectsCollapse: !settings.isMultiLabel,
     divergence,
     keepsBest: mode !== 'train' || restarts !== null,
+    // Only in synchronous training does every step cost a network exchange.
     adaptsLength: mode === 'synchronous' && areEpochsOpen && !isLong,
   };
 }

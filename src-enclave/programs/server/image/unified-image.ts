@@ -1,5 +1,7 @@
 // Builds and reads Cloister's image, a unified kernel image (UAPI group, "Unified Kernel Image"): systemd's EFI stub with the kernel,
 // command line and initrd as sections. The TPM's register values after boot can be computed from this file alone.
+//
+// PCR 11 is not used, because any program that starts first can extend it as the stub would.
 
 import { createHash } from 'node:crypto';
 import { Failure, orFail } from '../../../common/base/failure.ts';

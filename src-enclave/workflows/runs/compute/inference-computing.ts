@@ -1,5 +1,5 @@
 // Chooses the engine and arithmetic for `evaluate` and `predict`. The test of int8 (model-computing.ts) sees only the base model, but a
-// trained head can amplify its rounding error (docs/decisions/0047-arithmetic-is-chosen-by-rule.md).
+// trained head can amplify its rounding error (docs/design.md#arithmetic).
 
 import { resolveComputing, type Computing } from '../../../ml/engine/choose-engine.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';

@@ -1,5 +1,8 @@
-// Rewrites a UCUM code as letters write the unit, so that one table serves both (docs/decisions/0043). It covers FHIR's value set
-// ucum-vitals-common (https://hl7.org/fhir/valueset-ucum-vitals-common.html) and the usual laboratory units.
+// Rewrites a UCUM code as letters write the unit, so that one table serves both. It covers FHIR's value set ucum-vitals-common
+// (https://hl7.org/fhir/valueset-ucum-vitals-common.html) and the usual laboratory units.
+//
+// A UCUM library would replace only the conversion factors, because letters do not write UCUM: @lhncbc/ucum-lhc rejects "mmHg" and "bpm",
+// and reads "ft" as a femtotonne. The price is that a schema with a code outside the table is refused.
 
 const rewrites: readonly (readonly [RegExp, string])[] = [
   [/[{(]?1\.73[_.]?m2[})]?/, '1.73m2'],

@@ -53,6 +53,7 @@ export const spans: TaskSpec = {
     slowLearnerFactor: 2,
     targets: 'all',
     canPlateau: true,
+    // Training a prefix can fail at a rate of 0.25, so the default is well below that.
     prefixRate: 0.03,
     prefixTokens: 32,
     secureSteps: { maxRows: 64, ampleSteps: 500 },

@@ -1,4 +1,8 @@
 // Compiles a kernel description to a WebAssembly module that threads can run.
+//
+// V8 merges vectors only in a kernel's first memory, and only if it guards memory with traps instead of explicit bounds checks, so
+// Electron's fuse `wasmTrapHandlers` must stay on. It silently skips kernels for which it expects no gain: `node --print-wasm-code` shows
+// `ymm` registers for merged vectors, and `xmm` otherwise.
 
 import { setFlagsFromString } from 'node:v8';
 import wabt from 'wabt';

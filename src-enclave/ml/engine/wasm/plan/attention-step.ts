@@ -1,5 +1,8 @@
-// Plans attention as one value and one step per pass (docs/decisions/0017-attention-in-tiles.md). A pass writes its outputs to one buffer,
-// token by token with the heads side by side, which matches the rows of the adjacent linear layers.
+// Plans attention as one value and one step per pass. A pass writes its outputs to one buffer, token by token with the heads side by side,
+// which matches the rows of the adjacent linear layers.
+//
+// The kernels work in tiles (../run/attention-task.ts), because a full score matrix grows quadratically with the text, and half of a
+// decoder's scores would be computed only to be masked.
 
 import { expectDefined } from '../../../../common/base/expect.ts';
 import { elementCount } from '../../../../common/base/named-tensors.ts';

@@ -1,6 +1,8 @@
 // Runs plans on the calling thread, which it blocks, and on helper threads. They share one memory that holds float32 weights and scales,
 // then the running plan's arena, then each thread's scratch; it grows to fit the largest plan and is freed when the threads end. Frozen
 // matrices are stored in as many additional memories ("banks") as they need.
+//
+// Banks are used instead of memory64, which V8 limits to 16 GB, so that all kernels keep their trap-guarded 32-bit addresses.
 
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';

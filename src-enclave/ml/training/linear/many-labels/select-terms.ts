@@ -1,6 +1,8 @@
 // Selects each label's terms from the whole vocabulary, by the rule of ../fit-ratios.ts. The counts of all terms and labels would not fit
 // into one sum, so they are requested for a block of labels at a time. Every fold selects its own terms, because terms that were chosen
 // with the held-out rows would make the calibration overconfident.
+//
+// Letting each hospital propose terms would send less, but would reveal its words and make the model depend on who has which rows.
 
 import { vectorOf } from '../../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../../common/base/sums.ts';
