@@ -15,7 +15,7 @@ const mayImport = (from: string, to: string): boolean =>
 it('every source file has a layer, and the architecture page lists every folder', () => {
   const files = globSync('src-enclave/**/*.ts').map((file) => file.replaceAll(sep, '/'));
   expect(files.filter((file) => refusalOfImport(file, './thing.ts')?.includes('no layer'))).toEqual([]);
-  const page = readFileSync('docs/explanations/architecture.md', 'utf8');
+  const page = readFileSync('docs/architecture.md', 'utf8');
   expect(folders.filter((folder) => !page.includes(`| \`${folder}\``))).toEqual([]);
 });
 
