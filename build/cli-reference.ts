@@ -1,4 +1,4 @@
-// Generates docs/reference/cli.md from the tables that also define `--help`. `npm run docs:cli` writes the page, and
+// Generates docs/cli.md from the tables that also define `--help`. `npm run docs:cli` writes the page, and
 // tests/lint/cli-reference.test.ts fails when it is out of date. Nothing here reads the environment, so every machine writes the same page.
 
 import { writeFileSync } from 'node:fs';
@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { formatPage } from './format-page.ts';
 import { examplesFor, examplesSection, type Examples } from '../src-enclave/programs/cli/command-help.ts';
 import { withAlias } from '../src-enclave/programs/cli/flag-aliases.ts';
-import { jsonFlag, type Flag } from '../src-enclave/programs/cli/flags.ts';
+import { jsonFlag } from '../src-enclave/programs/cli/flags.ts';
 import { programNotes } from '../src-enclave/programs/cli/help-texts.ts';
 import { descriptionOf, type CommandText } from '../src-enclave/programs/cli/program-parts.ts';
 import { commandsByRole } from '../src-enclave/programs/cli/program.ts';
 
-export const referencePath = join(import.meta.dirname, '../docs/reference/cli.md');
+export const referencePath = join(import.meta.dirname, '../docs/cli.md');
 
 /** A command with its full name, such as `cloister model add`. */
 type NamedCommand = {
@@ -41,12 +41,56 @@ function table(header: readonly string[], rows: readonly (readonly string[])[]):
   return [[header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n')];
 }
 
-/** Returns a command's flags by heading. As in the help, groups with the same heading are merged. `--json` is left out. */
-function groupsOf({ flags = [] }: CommandText): Map<string, Flag[]> {
-  const groups = new Map<string, Flag[]>();
-  for (const [heading, ...group] of flags)
-    for (const flag of group) if (flag !== jsonFlag) groups.set(heading, [...(groups.get(heading) ?? []), flag]);
-  return groups;
+export const allCommands: readonly NamedCommand[] = commandsByRole.flatMap(({ commands }) => flatten(commands));
+
+/** A flag as one command lists it. */
+type Listed = { readonly heading: string; readonly name: string; readonly row: readonly string[] };
+
+/** Returns a command's flags, except `--json`. */
+const flagsOf = ({ flags = [] }: CommandText): readonly Listed[] =>
+  flags.flatMap(([heading, ...group]) =>
+    group
+      .filter((flag) => flag !== jsonFlag)
+      .map(([syntax, description, otherwise = '']) => ({
+        heading: heading.replace(/:$/, ''),
+        name: withAlias(syntax).replace(/[, ].*/, ''),
+        row: [code(withAlias(syntax)), prose(description), prose(otherwise)],
+      })),
+  );
+
+const wordingOf = ({ row }: Listed): string => row.join('\n');
+
+/** Returns the commonest wording of each flag that several commands share, by that wording. */
+function findSharedFlags(): ReadonlyMap<string, Listed> {
+  const all = allCommands.flatMap(({ text }) => flagsOf(text));
+  const shared = [...Map.groupBy(all, ({ name }) => name).values()].flatMap((uses) => {
+    const [commonest = []] = [...Map.groupBy(uses, wordingOf).values()].toSorted((a, b) => b.length - a.length);
+    return commonest.length > 1 ? commonest.slice(0, 1) : [];
+  });
+  return new Map(shared.map((flag) => [wordingOf(flag), flag]));
+}
+
+const sharedFlags = findSharedFlags();
+
+function flagTable(rows: readonly (readonly string[])[]): string[] {
+  const hasDefaults = rows.some((row) => row.at(-1) !== '');
+  const shown = (cells: readonly string[]): readonly string[] => (hasDefaults ? cells : cells.slice(0, -1));
+  return table(shown(['flag', 'description', 'default']), rows.map(shown));
+}
+
+/** As in the help, groups with the same heading are merged. */
+const flagTables = (flags: readonly Listed[]): string[] =>
+  [...Map.groupBy(flags, ({ heading }) => heading)].flatMap(([heading, group]) => [
+    `**${prose(heading)}**`,
+    ...flagTable(group.map(({ row }) => row)),
+  ]);
+
+function flagBlocks(text: CommandText): string[] {
+  const { shared = [], own = [] } = Object.groupBy(flagsOf(text), (flag) =>
+    sharedFlags.has(wordingOf(flag)) ? 'shared' : 'own',
+  );
+  const names = shared.map(({ name }) => code(name)).join(', ');
+  return [...flagTables(own), ...(names === '' ? [] : [`[Shared flags](#shared-flags): ${names}.`])];
 }
 
 function commandBlocks({ name, depth, text, examples }: NamedCommand): string[] {
@@ -61,24 +105,12 @@ function commandBlocks({ name, depth, text, examples }: NamedCommand): string[] 
       ['argument', 'description'],
       positional.map(([syntax, description]) => [code(syntax), prose(description)]),
     ),
-    ...[...groupsOf(text)].flatMap(([heading, flags]) => [
-      `**${prose(heading)}**`,
-      ...table(
-        ['flag', 'description', 'default'],
-        flags.map(([syntax, description, otherwise = '']) => [
-          code(withAlias(syntax)),
-          prose(description),
-          prose(otherwise),
-        ]),
-      ),
-    ]),
+    ...flagBlocks(text),
     ...(text.notes === undefined ? [] : [fenced(text.notes)]),
   ];
 }
 
-export const allCommands: readonly NamedCommand[] = commandsByRole.flatMap(({ commands }) => flatten(commands));
-
-/** Returns the text of docs/reference/cli.md, formatted as `npm run check` expects it. */
+/** Returns the text of docs/cli.md, formatted as `npm run check` expects it. */
 export async function cliReference(): Promise<string> {
   const blocks = [
     '# Command-line reference',
@@ -95,6 +127,9 @@ export async function cliReference(): Promise<string> {
     ]),
     '## Exit codes and environment',
     fenced(programNotes),
+    '## Shared flags',
+    'These flags mean the same in every command that lists them as shared.',
+    ...flagTables([...sharedFlags.values()]),
     ...commandsByRole.flatMap(({ heading, commands }) => [
       `## ${heading}`,
       ...flatten(commands).flatMap(commandBlocks),
