@@ -16,7 +16,7 @@ npmRebuild: false
 nodeGypRebuild: false
 buildDependenciesFromSource: false
 # Writes the description of a release (latest*.yml) beside the installers. Nothing is uploaded, and the address is never asked:
-# the app looks where its setting says (docs/guides/deploying.md).
+# the app looks where its setting says (docs/deploy.md).
 publish: { provider: generic, url: 'https://updates.invalid' }
 electronLanguages: [en-US, de]
 icon: assets/brand/icon-512.png

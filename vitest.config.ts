@@ -37,7 +37,7 @@ const patient = {
   expect: { poll: { timeout: 30_000 } },
 };
 
-/** A test file's suffix selects its suite (docs/guides/testing.md). Files without one of these suffixes run in `npm test`. */
+/** A test file's suffix selects its suite (docs/developing.md#run-tests). Files without one of these suffixes run in `npm test`. */
 const filesOf = (...suffixes: readonly string[]): string[] => suffixes.map((suffix) => `tests/**/*.${suffix}.test.ts`);
 
 /** Runs the longest tests first, so that no core waits at the end. Projects stay together, because each needs new workers. */

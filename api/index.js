@@ -1,4 +1,4 @@
-// Cloister for programs (docs/reference/api.md). Each call is the command of that name in a process of its own, so that records, engines
+// Cloister for programs (docs/api.md). Each call is the command of that name in a process of its own, so that records, engines
 // and the need for Node 24 stay out of the caller's. Plain JavaScript: nothing is built when the package is installed.
 
 import { spawn } from 'node:child_process';

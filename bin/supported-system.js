@@ -1,4 +1,4 @@
-// Decides whether Cloister's native libraries exist for a system (docs/reference/platforms.md). The package onnxruntime-node 1.30 has no
+// Decides whether Cloister's native libraries exist for a system (docs/install.md#requirements). The package onnxruntime-node 1.30 has no
 // build for Intel Macs or for musl, and libsql 0.5.29 has none for Windows on ARM. Node 24 needs glibc 2.28 (its BUILDING.md).
 
 import { release } from 'node:os';

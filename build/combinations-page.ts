@@ -1,4 +1,4 @@
-// Generates docs/reference/combinations.md from the table of combinations. `node build/combinations-page.ts` writes the page, and
+// Generates docs/combinations.md from the table of combinations. `node build/combinations-page.ts` writes the page, and
 // tests/common/options/combinations.test.ts fails when it is out of date.
 
 import { writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { definitionOf } from '../src-enclave/common/options/combinations/setting
 import { rules, type Rule } from '../src-enclave/common/options/combinations/table.ts';
 import { decliningFlags, studyDefaults } from '../src-enclave/common/options/study-defaults.ts';
 
-export const pagePath = join(import.meta.dirname, '../docs/reference/combinations.md');
+export const pagePath = join(import.meta.dirname, '../docs/combinations.md');
 
 function row({ reason, sides }: Rule): string {
   const [one = [], other = [], within] = sides.map((side) => side.map((setting) => definitionOf(setting).title));
@@ -33,12 +33,12 @@ Cloister refuses a listed combination before it reads any data, with the same re
 
 | setting | choices |
 | - | - |
-| [task](tasks.md) | \`--task\`; with the built-in model, \`--task fields\` selects [the linear extractor](../guides/extraction.md) |
+| [task](train.md#choose-a-task) | \`--task\`; with the built-in model, \`--task fields\` selects [the linear extractor](forms.md) |
 | adapter | \`--adapter\`, \`--dora\`, \`--projection\`, \`--spf\`, \`--targets\`, \`--frozen-layers\` |
-| [training mode](../explanations/training-modes.md) | centralised (\`train\`), synchronous (\`--mode steps\`), in rounds (\`--mode rounds\`), [split](../explanations/split.md) (\`simulate --method split\`, \`study --cut\`) |
-| executor | \`--engine\`, \`--weights\`, [\`--shielded\`](../explanations/shielding.md) |
-| protections | \`--secure-aggregation\`, [\`--epsilon\`](../explanations/privacy.md) |
-| transport and server | [\`--channel pad\`](../explanations/channel.md), [\`--flower\`](../guides/flower.md), [\`--unattested\`](../guides/unattested.md) |
+| [training mode](methods.md#training-modes) | centralised (\`train\`), synchronous (\`--mode steps\`), in rounds (\`--mode rounds\`), [split](methods.md#split-studies) (\`simulate --method split\`, \`study --cut\`) |
+| executor | \`--engine\`, \`--weights\`, [\`--shielded\`](methods.md#shielded-training) |
+| protections | \`--secure-aggregation\`, [\`--epsilon\`](differential-privacy.md) |
+| transport and server | [\`--channel pad\`](security.md#the-channel), [\`--flower\`](flower.md), [\`--unattested\`](create-a-study.md#use-an-unattested-server) |
 
 ## Defaults
 
@@ -47,9 +47,9 @@ A study or simulation gets each of these wherever the tables below allow it. The
 | default | applies to | declined by |
 | - | - | - |
 | secure aggregation | studies and simulations with at least three hospitals | \`${decliningFlags.secureAggregation}\` |
-| [synchronous training](../explanations/training-modes.md) | studies and simulations | \`${decliningFlags.together}\` |
+| [synchronous training](methods.md#training-modes) | studies and simulations | \`${decliningFlags.together}\` |
 | pooled test results | studies | \`${decliningFlags.results}\` |
-| [differential privacy](../guides/unattested.md#differential-privacy) with ε = ${studyDefaults.epsilon} | real studies with \`--unattested\` or \`--flower\` | \`${decliningFlags.epsilon}\` |
+| [differential privacy](create-a-study.md#decide-on-differential-privacy) with ε = ${studyDefaults.epsilon} | real studies with \`--unattested\` or \`--flower\` | \`${decliningFlags.epsilon}\` |
 
 The terms list the defaults that a study does without. A real study stops rather than lose secure aggregation to \`--minimum\` or on
 Flower. In a simulation or a simulated study, it also gives way to a \`--batch-size\` below 16 or a \`--minimum\` below 3.
@@ -58,7 +58,7 @@ The first row that applies selects the training mode. No protection selects one.
 
 | flags | mode |
 | - | - |
-| \`study --cut\`, \`simulate --method split\` | [split](../explanations/split.md) |
+| \`study --cut\`, \`simulate --method split\` | [split](methods.md#split-studies) |
 | \`--mode\` | as chosen |
 | a setting that is impossible in one mode, such as \`--aggregate median\`, or \`--epsilon\` with two hospitals | the other mode; Cloister says why if that is rounds |
 | \`--recommended\`; a real study with \`--unattested\` or \`--flower\` | synchronous |

@@ -1,4 +1,4 @@
-# What the Windows installer does besides copying; electron-builder inserts the macros by their names. See docs/guides/deploying.md.
+# What the Windows installer does besides copying; electron-builder inserts the macros by their names. See docs/deploy.md.
 
 !define enclaveRule `name="Cloister enclave" program="$INSTDIR\cloister-enclave.exe"`
 

@@ -1,5 +1,5 @@
 // The layers of the source, and which imports they permit. The lint rule `cloister/layers` enforces them, and
-// docs/explanations/architecture.md describes them.
+// docs/architecture.md describes them.
 
 import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';

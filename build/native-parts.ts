@@ -31,7 +31,7 @@ export function keepNativeParts(modules: string, target: Target): void {
   const missing = wanted.filter((name) => !existsSync(join(modules, name)));
   if (missing.length > 0)
     throw new Error(
-      `No package can be made for ${target.platform} on ${target.arch}: node_modules lacks ${missing.join(', ')}. Run npm ci and npm run package on such a computer (docs/reference/platforms.md).`,
+      `No package can be made for ${target.platform} on ${target.arch}: node_modules lacks ${missing.join(', ')}. Run npm ci and npm run package on such a computer (docs/install.md#requirements).`,
     );
   for (const [all] of parts)
     for (const name of globSync(all, { cwd: modules }))

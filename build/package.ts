@@ -3,7 +3,7 @@
 // Electron runtime, that one is packed and nothing is downloaded. Where CLOISTER_RELEASE_KEY names an Ed25519 private key
 // (PEM), its public half goes into the package, and what describes the release is signed. Where CLOISTER_VC_REDIST names
 // Microsoft's vc_redist.x64.exe, the Windows installer brings it. CLOISTER_MAINTAINER (`Name <address>`) and CLOISTER_HOMEPAGE
-// name whoever makes the release; without them, the package names placeholders. See docs/guides/deploying.md.
+// name whoever makes the release; without them, the package names placeholders. See docs/deploy.md.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,6 @@
-// Writes a raw disk, or a study folder, in the format that a platform imports (docs/guides/server-platforms.md). The content is only padded with
-// zeros, so the image has the same measurement in every format. qemu-img gives each VHD, VHDX and VMDK file a new random identifier.
+// Writes a raw disk, or a study folder, in the format that a platform imports (docs/server.md#import-the-disks-on-your-platform). The
+// content is only padded with zeros, so the image has the same measurement in every format. qemu-img gives each VHD, VHDX and VMDK file a
+// new random identifier.
 
 import { execFileSync } from 'node:child_process';
 import {

@@ -1,4 +1,5 @@
-// node build/server/disk.ts SOURCE DISK: writes the boot disk, a study disk or a state disk in a platform's format (docs/guides/server-platforms.md).
+// node build/server/disk.ts SOURCE DISK: writes the boot disk, a study disk or a state disk in a platform's format
+// (docs/server.md#import-the-disks-on-your-platform).
 
 import { Command } from 'commander';
 import { Failure } from '../../src-enclave/common/base/failure.ts';

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A machine for trying the image out: QEMU in software emulation, OVMF and swtpm. It proves nothing to anybody (docs/guides/server.md).
+# A machine for trying the image out: QEMU in software emulation, OVMF and swtpm. It proves nothing to anybody (docs/server.md).
 #
 #   emulate.sh MACHINE key                 prints the key of its TPM
 #   emulate.sh MACHINE serve IMAGE PORT    starts it; 127.0.0.1:PORT leads to its port 7443

@@ -1,4 +1,4 @@
-// npm run image: builds the bootable image (docs/guides/server.md) and says what it will measure as. It runs nothing of what it packs, and
+// npm run image: builds the bootable image (docs/server.md) and says what it will measure as. It runs nothing of what it packs, and
 // needs neither root nor a container. The same sources, lock file and Debian packages give the same bits.
 
 import { execFileSync } from 'node:child_process';

@@ -29,6 +29,6 @@ export function describeTrainingMode(
   }
 }
 
-/** The figure is that of the sample letters in docs/reference/accuracy.md#in-a-study. */
+/** The figure is that of the sample letters in docs/accuracy.md#what-a-hospital-gains. */
 export const costOfRounds =
   'Training in rounds lost about 10 points of F1 in a benchmark in which the hospitals’ label frequencies differed widely. If they differ, synchronous training (--mode steps) is better.';

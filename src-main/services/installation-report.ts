@@ -150,7 +150,7 @@ async function lookForUpdates(updater: Updater, source: ReleaseSource) {
       version === null ? 'No update is available.' : `Version ${version} is available and its signature is valid.`,
     );
   } catch (error) {
-    const fix = 'Check the update source against docs/guides/deploying.md, and copy the release files to it again.';
+    const fix = 'Check the update source against docs/deploy.md, and copy the release files to it again.';
     return failed(error instanceof UpdateFailure ? problemWords[error.problem] : codeOf(error), fix);
   }
 }

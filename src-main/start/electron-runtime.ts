@@ -70,7 +70,7 @@ export function whyNotDownloaded(errors: string): string {
  */
 export function whyNotStarted(errors: string): string | null {
   if (/The SUID sandbox helper binary|No usable sandbox/.test(errors))
-    return 'This system does not let Electron create its sandbox, as is usual on Ubuntu 24.04 and newer. An administrator can allow it: see docs/guides/starting.md.';
+    return 'This system does not let Electron create its sandbox, as is usual on Ubuntu 24.04 and newer. An administrator can allow it: see docs/install.md.';
   if (errors.includes('Running as root without --no-sandbox'))
     return 'Electron’s sandbox does not work for root. Run npm start as an ordinary user.';
   if (/Missing X server|The platform failed to initialize/.test(errors)) return noDisplay;

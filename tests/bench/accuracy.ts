@@ -1,4 +1,4 @@
-// The table beside PyTorch + PEFT of docs/reference/accuracy.md: runs the command line on public medical text sets with their fixed splits and
+// The table beside PyTorch + PEFT of docs/accuracy.md: runs the command line on public medical text sets with their fixed splits and
 // prints mean and deviation over seeds.
 // Usage: node tests/bench/accuracy.ts DATA_FOLDER [--seeds 1,2,3] [--only TEXT] [--model-smollm2 FILE.gguf]
 // DATA_FOLDER holds rqe_train.csv, medquad.jsonl, medical_abstracts.csv and splits.json.

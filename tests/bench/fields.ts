@@ -1,4 +1,4 @@
-// The measurements of docs/reference/accuracy.md: trains extractors through the command line, and prints whole forms and values right.
+// The measurements of docs/accuracy.md: trains extractors through the command line, and prints whole forms and values right.
 // Usage: node tests/bench/fields.ts DATA_FOLDER [--rows 50,300] [--seeds 1,2,3] [--study] [--model PATH]
 //        node tests/bench/fields.ts DATA_FOLDER --events [--model PATH] [--limit ROWS]
 // Each seed draws other training letters from fields.jsonl. --study deals the same letters to three hospitals, which run `join` with secure

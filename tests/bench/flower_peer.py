@@ -25,7 +25,7 @@ from flwr.common import EvaluateIns, FitIns, ndarrays_to_parameters, parameters_
 with open(sys.argv[1]) as file:
     JOB = json.load(file)
 RECIPE, HOSPITALS, STEPS = JOB["recipe"], JOB["hospitals"], sum(JOB["steps"])
-SHARPNESS = 4  # The pooling over a text's windows is that of docs/reference/adapter-format.md.
+SHARPNESS = 4  # The pooling over a text's windows is that of docs/output-formats.md.
 
 
 class FedSgd(flwr.server.strategy.FedAvg):

@@ -1,4 +1,4 @@
-// How much text comes back from hidden states that leak: the measurements of docs/reference/accuracy.md. Whoever has them also has the
+// How much text comes back from hidden states that leak: the measurements of docs/accuracy.md. Whoever has them also has the
 // front of the model, which is public, and any public text. Two attacks, layer by layer:
 // - nearest: every word of the vocabulary goes through the front alone; each leaked state is read as the nearest of them.
 // - trained: ridge regression from hidden states of public texts to the word embeddings under them, then the nearest word.

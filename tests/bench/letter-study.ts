@@ -1,6 +1,6 @@
-// Runs a whole study on the sample letters with the commands of docs/guides/running-a-study.md, on loopback: `study`, `serve`, `office follow` and one
-// `join` for each hospital. It uses synchronous training, secure aggregation and the default recipe. Every party has its own processes and
-// data folder. CPU time and memory are read from /proc, so this needs Linux.
+// Runs a whole study on the sample letters with the commands of docs/create-a-study.md, on loopback: `study`, `serve`, `office follow` and
+// one `join` for each hospital. It uses synchronous training, secure aggregation and the default recipe. Every party has its own processes
+// and data folder. CPU time and memory are read from /proc, so this needs Linux.
 
 import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// What masks cost a step: the table of docs/reference/benchmarks.md. The product's coordinators and the steps of its hospitals, with the built-in
+// What masks cost a step: the table of docs/speed.md. The product's coordinators and the steps of its hospitals, with the built-in
 // model and the usual adapter on the sample pairs, plain and masked steps in turns. Each party's CPU time is measured, and the delay of
 // the line is added; the channel's own sealing is left out.
 // Usage: node tests/bench/masked-steps.ts [--hospitals 4,32] [--steps 24] [--delay 100]

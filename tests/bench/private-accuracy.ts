@@ -1,4 +1,5 @@
-// The table of docs/reference/accuracy.md and of common/schemas/dp/noise-costs.ts: `train` and `simulate` with their defaults, with noise and without.
+// The table of docs/accuracy.md and of common/schemas/dp/noise-costs.ts: `train` and `simulate` with their defaults, with noise and
+// without.
 // Usage: node tests/bench/private-accuracy.ts DATA_FOLDER [--tasks ade,rqe] [--seeds 1,2,3] [--ways 'train 8;steps 3'] [--rows N] [--keep FILE]
 // With --meanings, training starts from the descriptions below. A task may also be one of the rare ICD-10 codes below, as a binary
 // task; `rare` stands for all of them in turn, and `findings` for one multi-label task with all of them.

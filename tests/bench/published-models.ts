@@ -1,4 +1,4 @@
-// The table of docs/reference/accuracy.md: published models, each added from the hub by the real command, against transformers on 200 texts in five
+// The table of docs/accuracy.md: published models, each added from the hub by the real command, against transformers on 200 texts in five
 // languages. Usage: node tests/bench/published-models.ts --python PYTHON [--only TEXT]
 // PYTHON has torch and transformers. Each model is deleted before the next one comes.
 

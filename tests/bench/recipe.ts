@@ -1,4 +1,4 @@
-// The table of docs/reference/accuracy.md: trains on public sets through the command line, and prints each result beside the linear stage and the
+// The table of docs/accuracy.md: trains on public sets through the command line, and prints each result beside the linear stage and the
 // baseline.
 // Usage: node tests/bench/recipe.ts DATA_FOLDER [--tasks cancer,rare] [--seeds 1,2,3] [--settings 'A;B'] [--with 'FLAGS'] [--rows N] [--test N]
 // [--meanings 'yes=…']

@@ -1,6 +1,6 @@
 """Recomputes the figures in an office's report from the hospitals' predictions (recomputed-study.ts).
 
-It follows docs/explanations/metrics.md and docs/guides/pooled-results.md, and uses none of Cloister's code. It needs pandas, scikit-learn,
+It follows docs/results.md and docs/results.md#read-a-studys-results, and uses none of Cloister's code. It needs pandas, scikit-learn,
 statsmodels and beautifulsoup4. Variances come from statsmodels' cluster-robust regression.
 """
 import json, re, sys

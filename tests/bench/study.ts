@@ -1,6 +1,6 @@
-// `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (docs/reference/study/README.md).
-// Usage: npm run study -- DATA_FOLDER [--out docs/reference/study] [--writer MODEL] [--encoder MODEL] [--python PYTHON] [--tasks ade,ncbi] [--columns plain,split] [--seeds 1] [--threads 1]
-// It skips the runs that OUT/runs.jsonl already has, resumes an interrupted one, and rewrites OUT/table.md after every run.
+// `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (tests/bench/README.md).
+// Usage: npm run study -- DATA_FOLDER [--out docs] [--writer MODEL] [--encoder MODEL] [--python PYTHON] [--tasks ade,ncbi] [--columns plain,split] [--seeds 1] [--threads 1]
+// It skips the runs that OUT/comparison.jsonl already has, resumes an interrupted one, and rewrites OUT/comparison.md after every run.
 
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -44,7 +44,7 @@ const retiredFlags = ['ways', 'partitions', 'methods', 'rounds', 'longest'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
-    out: { type: 'string', default: 'docs/reference/study' },
+    out: { type: 'string', default: 'docs' },
     seeds: { type: 'string', default: '1' },
     tasks: { type: 'string', default: 'ade,ncbi,notes,codiesp' },
     columns: { type: 'string', default: columns.filter((column) => column !== 'secure-ten').join() },
@@ -56,11 +56,11 @@ const { positionals, values } = parseArgs({
     ...Object.fromEntries(retiredFlags.map((name) => [name, { type: 'string' }] as const)),
   },
 });
-const resultsFile = join(values.out, 'runs.jsonl');
+const resultsFile = join(values.out, 'comparison.jsonl');
 const work = join(values.out, 'unfinished');
 const say = (line: string): boolean => process.stderr.write(`${line}\n`);
 const page = (): string => comparisonPage(readResults(resultsFile));
-const writeTable = (): void => writeFileSync(join(values.out, 'table.md'), page());
+const writeTable = (): void => writeFileSync(join(values.out, 'comparison.md'), page());
 
 function chosenNames<Name extends string>(flag: 'tasks' | 'columns', known: readonly Name[]): readonly Name[] {
   const asked = values[flag].split(',').filter((name) => name !== '');
@@ -213,8 +213,7 @@ async function measure(prepared: Prepared, wanted: readonly Column[], seed: numb
 }
 
 async function compare(dataFolder: string | undefined): Promise<void> {
-  if (dataFolder === undefined)
-    throw new Error('Usage: npm run study -- DATA_FOLDER. See docs/reference/study/README.md.');
+  if (dataFolder === undefined) throw new Error('Usage: npm run study -- DATA_FOLDER. See tests/bench/README.md.');
   for (const name of retiredFlags)
     if (name in values) say(`--${name} has no effect any more. Choose runs with --tasks and --columns.`);
   const asked = chosenNames('tasks', Object.keys(datasets));

@@ -1,4 +1,4 @@
-// How many words come back from what hospitals send while they train together: the table of docs/reference/accuracy.md. The built-in model with the
+// How many words come back from what hospitals send while they train together: the table of docs/accuracy.md. The built-in model with the
 // usual adapter, some steps after its start; questions of RQE, several to a hospital. With --model one of the family of Llama, which
 // learns to write MedQuAD's answers.
 // Usage: node tests/bench/words-in-span.ts DATA_FOLDER [--model SmolLM2-135M-Instruct.Q4_1.gguf] [--hospitals 6] [--tokens 32] [--only WORDS]

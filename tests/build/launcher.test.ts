@@ -107,7 +107,7 @@ describe('an unsupported system', () => {
   });
 });
 
-// npm can undo these edits when it updates a package. docs/reference/dependencies.md explains them.
+// npm can undo these edits when it updates a package. docs/developing.md#dependencies explains them.
 describe('the lock file', () => {
   const entry = z.looseObject({ optional: z.boolean().optional() });
   const { packages } = z.object({ packages: z.record(z.string(), entry) }).parse(readJson('package-lock.json'));

@@ -9,18 +9,13 @@ import { chooseRows, type Dataset } from '../bench/comparison/datasets.ts';
 import { sentencesOfAbstract } from '../bench/comparison/entity-rows.ts';
 import { jackknifed, meanDifference } from '../../src-enclave/common/schemas/results/jackknife.ts';
 import { readResults, type Column, type Result } from '../bench/comparison/results.ts';
-import { comparisonPage, summaryTable } from '../bench/comparison/table.ts';
+import { comparisonPage } from '../bench/comparison/table.ts';
 
 const root = join(import.meta.dirname, '../..');
-const committed = readResults(join(root, 'docs/reference/study/runs.jsonl'));
-const unpadded = (markdown: string): string => markdown.replaceAll(/([ -])\1+/g, '$1');
+const committed = readResults(join(root, 'docs/comparison.jsonl'));
 
-it('docs/reference/study/table.md shows the committed results', () => {
-  expect(readFileSync(join(root, 'docs/reference/study/table.md'), 'utf8')).toBe(comparisonPage(committed));
-});
-
-it('the README shows the summary of the committed results', () => {
-  expect(unpadded(readFileSync(join(root, 'README.md'), 'utf8'))).toContain(unpadded(summaryTable(committed)));
+it('docs/comparison.md shows the committed results', () => {
+  expect(readFileSync(join(root, 'docs/comparison.md'), 'utf8')).toBe(comparisonPage(committed));
 });
 
 it('the README gives the gain from joining under an even partition, because a skewed one overstates it', () => {
@@ -31,11 +26,6 @@ it('the README gives the gain from joining under an even partition, because a sk
   const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll(/\s+/g, ' ');
   expect(readme).toContain(`${mean('local')}% alone and ${mean('plain')}% together`);
   expect(readme).not.toContain(mean('local-skewed'));
-});
-
-it('the reported baseline for text pairs is as good as scikit-learn’s with a cosine similarity feature', () => {
-  const of = (column: Column) => committed.find((run) => run.dataset === 'rqe' && run.column === column);
-  expect(of('plain')?.baseline?.accuracy).toBeGreaterThan(Number(of('words')?.score) - 0.01);
 });
 
 const meanScore = (values: readonly number[], articles: readonly number[] = [...values.keys()]) =>

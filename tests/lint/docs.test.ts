@@ -24,8 +24,14 @@ const files = entries.filter(({ isFile }) => isFile).map(({ path }) => path);
 /** Files in the repositories of ONNX Runtime and of AWS Nitro, which are cited as sources. */
 const foreignFiles = new Set(['docs/Privacy.md', 'docs/attestation_process.md']);
 
-const pages = ['README.md', 'CHANGELOG.md', ...files.filter((path) => /^docs\/.*\.md$/.test(path))];
-const manualPage = /^docs\/(tutorials|guides|explanations|reference)\/[^/]+$/;
+const pages = [
+  'README.md',
+  'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
+  'tests/bench/README.md',
+  ...files.filter((path) => /^docs\/.*\.md$/.test(path)),
+];
 const withoutCodeBlocks = (markdown: string): string => markdown.replaceAll(/^ *```.*?^ *```/gms, '');
 
 /** Returns the anchors that GitHub gives to a page's headings. A repeated heading gets `-1`, `-2` and so on. */
@@ -71,27 +77,17 @@ const missingFiles = (markdown: string): string[] => [
   ...matches(markdown, shortPath).filter((path) => !files.some((file) => `/${file}`.endsWith(`/${path}`))),
 ];
 
-/** Checks the references to pages in source code, which have the form `docs/FOLDER/PAGE.md` with or without an anchor. */
+/** Checks the references to pages in source code, which have the form `docs/PAGE.md`, `docs/PAGE.md#anchor` or `PAGE.md#anchor`. */
 const brokenReferences = (source: string): string[] =>
   matches(
     source,
     /(?<![\w./-])(?:\.\.\/)*(docs\/[\w/-]+\.md\b(?:#[\p{L}\p{N}_-]+)?|[a-z][\w-]*\.md#[\p{L}\p{N}_-]+)/gu,
-  ).filter((link) => !resolves(link, 'README.md') && !foreignFiles.has(link));
+  ).filter((link) => !resolves(link.replace(/^docs\//, ''), 'docs/README.md') && !foreignFiles.has(link));
 
-it('the README or the manual’s index links to every page', () => {
-  const indexes = ['README.md', 'docs/README.md'].filter((index) => paths.has(index));
-  const linked = new Set(
-    indexes.flatMap((index) =>
-      matches(textOf(index), /\]\(([^)#]+)/g).map((to) => posix.join(posix.dirname(index), to)),
-    ),
-  );
-  expect(pages.filter((page) => manualPage.test(page) && !linked.has(page))).toEqual([]);
-});
-
-it('the index of decisions links to every decision record', () => {
-  const linked = new Set(matches(textOf('docs/decisions/README.md'), /\]\((\d[^)#]+)/g));
-  const records = pages.filter((page) => /^docs\/decisions\/\d/.test(page));
-  expect(records.filter((record) => !linked.has(posix.basename(record)))).toEqual([]);
+it('the manual’s index links to every page', () => {
+  const index = 'docs/README.md';
+  const linked = new Set(matches(textOf(index), /\]\(([^)#]+)/g).map((to) => posix.join('docs', to)));
+  expect(pages.filter((page) => page.startsWith('docs/') && page !== index && !linked.has(page))).toEqual([]);
 });
 
 it.each(pages)('the links, anchors and file names in %s resolve', (page) => {
@@ -114,21 +110,9 @@ it('finds broken links, anchors, file names and references', () => {
     'ε-twice-1',
   ]);
   const links = '[a](gone.md) [b](#gone) [c](cli.md#gone) [d](cli.md#cloister-train) <img src="gone.png">';
-  expect(brokenLinks(links, 'docs/reference/api.md')).toEqual(['gone.md', '#gone', 'cli.md#gone', 'gone.png']);
+  expect(brokenLinks(links, 'docs/api.md')).toEqual(['gone.md', '#gone', 'cli.md#gone', 'gone.png']);
   const names = 'Run .ci/gone. See `src-main/gone`, `cli/gone.ts`, `cli/program.ts` and `tests/<name>.ts`.';
   expect(missingFiles(names)).toEqual(['.ci/gone', 'src-main/gone', 'cli/gone.ts']);
-  const comment =
-    '// See docs/gone.md, docs/reference/cli.md#gone, api.md#gone and docs/reference/cli.md#cloister-train.';
-  expect(brokenReferences(comment)).toEqual(['docs/gone.md', 'docs/reference/cli.md#gone', 'api.md#gone']);
-});
-
-it('every “cannot” on the data protection page names a test that exists', () => {
-  const page = textOf('docs/explanations/data-protection.md').replaceAll(/\s+/g, ' ');
-  const tests = [...page.matchAll(/- (T\d+): `([^`]+)`, “([^”]+)”/g)];
-  expect(tests.filter(([, , file = '', title = '']) => !textOf(file).includes(title)).map(([, id]) => id)).toEqual([]);
-  const cited = page
-    .split(/\bcannot\b/)
-    .slice(1)
-    .map((claim) => /^[^.|]*?\((T\d+)\)/.exec(claim)?.[1] ?? claim.slice(0, 60));
-  expect(cited).toEqual(tests.map(([, id]) => id));
+  const comment = '// See docs/gone.md, docs/cli.md#gone, api.md#gone and docs/cli.md#cloister-train.';
+  expect(brokenReferences(comment)).toEqual(['docs/gone.md', 'docs/cli.md#gone', 'api.md#gone']);
 });

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-const guide = (name: string): string => readFileSync(join(import.meta.dirname, '../../docs/guides', name), 'utf8');
+const guide = (name: string): string => readFileSync(join(import.meta.dirname, '../../docs', name), 'utf8');
 
 it('every terminal that runs Flower turns off its telemetry and update check first', () => {
   const blocks = [...guide('flower.md').matchAll(/```sh\n(.*?)```/gs)].map(([, block = '']) => block);
@@ -14,7 +14,7 @@ it('every terminal that runs Flower turns off its telemetry and update check fir
 });
 
 it('the Windows task’s instructions use an administrator-only code folder, the settings needed to start, and a log', () => {
-  const page = guide('unattended.md').replaceAll(/\s+/g, ' ');
+  const page = guide('deploy.md').replaceAll(/\s+/g, ' ');
   expect(page).toContain(String.raw`$code = 'C:\Program Files`);
   expect(page).not.toMatch(/C:\\(?!Program Files\\|Users\\cloister\\)\w/);
   for (const needed of ['Log on as a batch job', '-AllowStartIfOnBatteries', '-DontStopIfGoingOnBatteries', '2>&1'])

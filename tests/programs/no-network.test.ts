@@ -35,7 +35,7 @@ const connecting: Readonly<Record<string, readonly string[]>> = {
   // The office opens the study's model with the hospitals' code, but is never given an accelerator.
   'src-enclave/programs/office/office-link-process.ts': toAccelerator,
   'src-enclave/programs/support/marks-process.ts': tryingConfinement,
-  // HTTP and TLS of a study on Flower run over the relay's pipe; they open no socket (docs/guides/flower.md).
+  // HTTP and TLS of a study on Flower run over the relay's pipe; they open no socket (docs/flower.md).
   'src-enclave/programs/hospital/hospital-process.ts': [
     ...ofBoth,
     'src-enclave/federation/flower/http-over-pipe.ts imports node:http',
@@ -44,7 +44,7 @@ const connecting: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** TensorFlow.js holds code that could connect. It is loaded where a person asks for that engine, or no other works: docs/reference/engines.md. */
+/** TensorFlow.js holds code that could connect. It is loaded where a person asks for that engine, or no other works: docs/hardware.md. */
 const onRequest = join(root, 'src-enclave/ml/engine/tfjs/load-library.ts');
 
 /** Imported in a module, also on demand. */

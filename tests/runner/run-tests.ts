@@ -1,4 +1,4 @@
-// The commands `npm run test:changed` and `npm run test:failed` (docs/guides/testing.md).
+// The commands `npm run test:changed` and `npm run test:failed` (docs/developing.md#run-tests).
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Reads a rule that a computer's administrator sets for all users: one word in a file, or else an environment variable (docs/guides/deploying.md).
+// Reads a rule that a computer's administrator sets for all users: one word in a file, or else an environment variable (docs/deploy.md).
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

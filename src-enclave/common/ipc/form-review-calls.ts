@@ -1,5 +1,5 @@
 // The calls for filling and reviewing the forms of a dataset's letters, which the app contract and the enclave contract share.
-// Only `showForm` returns redacted text, and the audit log counts it before it is sent. See docs/guides/reviewing-forms.md.
+// Only `showForm` returns redacted text, and the audit log counts it before it is sent. See docs/label-and-review.md#fill-forms.
 
 import { z } from 'zod';
 import { datasetIdSchema } from '../schemas/datasets/dataset.ts';

@@ -1,6 +1,6 @@
 // Reads a clinical note as a list of statements, each with its heading. As in medspaCy's sectionizer, a heading applies until the next one.
 // These rules are part of the adapter format: assets/export/note_statements.py is the same reader in Python, and a change after a release
-// needs new values of `Reading.statements`. docs/explanations/notes.md describes them.
+// needs new values of `Reading.statements`. docs/methods.md#how-notes-are-read describes them.
 
 import { endsWithAnswer, itemsOf, maxHeadingLength } from './answers.ts';
 import { denials, verdictSentence, verdictWord } from './cues.ts';

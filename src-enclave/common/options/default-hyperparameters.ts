@@ -33,7 +33,7 @@ export function defaultVirtualTokens(task: Task, adapter: AdapterKind): number {
 
 /**
  * Returns the number of layers that the hospitals compute in split training. Entity and generative models lose accuracy with every frozen
- * layer, whereas a classifier does as well with half of them, in less time (docs/reference/accuracy.md).
+ * layer, whereas a classifier does as well with half of them, in less time (docs/accuracy.md).
  */
 export function defaultCut(task: Task, layers: number): number {
   return Math.max(1, Math.floor(layers / (supports(task, 'head-first') ? 2 : 8)));

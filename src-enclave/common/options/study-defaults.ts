@@ -12,7 +12,7 @@ export const studyDefaults = {
   secureAggregation: true,
   together: 'steps',
   results: 'pooled',
-  /** This applies only to a real study whose server is not attested. docs/reference/accuracy.md measures its cost. */
+  /** This applies only to a real study whose server is not attested. docs/accuracy.md measures its cost. */
   epsilon: 3,
 } as const;
 export type StudyDefault = keyof typeof studyDefaults;

@@ -193,18 +193,18 @@ export const trainingOptions = {
     otherwise: 'no truncation',
   }),
   patientLevel: toggle(
-    'join all notes of each patient (--person) into one example with one label (docs/guides/patient-labels.md)',
+    'join all notes of each patient (--person) into one example with one label (docs/train.md#one-label-for-a-patients-notes)',
     { recorded: 'if-chosen' },
   ),
   question: text(
     '<text>',
-    'classify by asking a generative model this question about each text; the default adapter is then head (docs/guides/asked-classifier.md)',
+    'classify by asking a generative model this question about each text; the default adapter is then head (docs/train.md#classify-by-asking-a-large-model)',
     { recorded: 'apart' },
   ),
   system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', {
     recorded: 'apart',
   }),
-  thinking: toggle('train the model to write its reasoning before each response (docs/guides/generative-models.md)', {
+  thinking: toggle('train the model to write its reasoning before each response (docs/generation.md)', {
     recorded: 'if-chosen',
   }),
   decoding: choice(
@@ -222,7 +222,7 @@ export const privacyOptions = {
   epsilon: real(
     0.01,
     1000,
-    'train with differential privacy (DP-SGD) at this ε; smaller values give more privacy and lower accuracy (docs/explanations/privacy.md)',
+    'train with differential privacy (DP-SGD) at this ε; smaller values give more privacy and lower accuracy (docs/differential-privacy.md)',
     { otherwise: 'no differential privacy' },
   ),
   delta: real(1e-12, 0.1, 'δ of differential privacy: the probability with which the ε guarantee may fail', {
@@ -240,7 +240,7 @@ export const descriptionOptions = {
 export const heldOutOptions = {
   predictions: text(
     '<file>',
-    'save each tested row’s ID, fold, true label and probabilities to this new .csv or .jsonl file (docs/guides/own-analysis.md)',
+    'save each tested row’s ID, fold, true label and probabilities to this new .csv or .jsonl file (docs/results.md#analyse-the-rows-yourself)',
   ),
   id: text('<column>', 'ID column of --data to copy into the file of --predictions'),
 };
@@ -302,7 +302,7 @@ export const federationOptions = {
   aggregate: parsed(
     '<list>',
     'aggregate',
-    'aggregation rule: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; can be combined with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/explanations/training-modes.md)',
+    'aggregation rule: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; can be combined with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/methods.md#training-modes)',
     { otherwise: 'mean, with outliers clipped' },
   ),
   line: real(0.01, 1e6, 'bandwidth of the slowest hospital’s connection, used to choose the training mode', {
@@ -473,14 +473,14 @@ export const studyOptions = {
   validators: text('<a,b,…>', 'additional hospitals that do not train, and validate the final model on all their rows'),
   validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
   closed: toggle('prevent the study office from adding hospitals later'),
-  attestedHospitals: toggle('admit only attested hospitals that run the measured image (docs/guides/server.md)'),
+  attestedHospitals: toggle('admit only attested hospitals that run the measured image (docs/server.md)'),
   channel: protectionOptions.channel,
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
   simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
   unattested: toggle(
-    'run a real study on an ordinary server that is not attested; implies --secure-aggregation, --closed, --no-words and by default --epsilon 3, and needs at least three hospitals (docs/guides/unattested.md)',
+    'run a real study on an ordinary server that is not attested; implies --secure-aggregation, --closed, --no-words and by default --epsilon 3, and needs at least three hospitals (docs/create-a-study.md#use-an-unattested-server)',
   ),
-  flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/guides/flower.md)'),
+  flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/flower.md)'),
 };
 
 export const writingOptions = {

@@ -113,7 +113,7 @@ export const linearTermsSchema = z.strictObject({
   headTensors: z.array(z.string().max(400)).min(1).max(2).optional(),
   /** For training in rounds: the largest factor by which the server extends the adapter's mean update (aggregation/server-rate.ts). */
   maxServerRate: z.number().min(1).max(2).optional(),
-  /** True if classifiers use all rows, and any sample is stratified (docs/reference/limits.md). */
+  /** True if classifiers use all rows, and any sample is stratified (docs/limits.md#sizes). */
   usesAllRows: z.literal(true).optional(),
   /** True if each hospital adds an intercept of its own to the logits in all losses (ml/training/linear/site-intercepts.ts). */
   hasIntercepts: z.literal(true).optional(),

@@ -1,6 +1,6 @@
 // The identifier check: runs all detectors on one text and resolves overlapping findings. It is deterministic for a given text and options,
 // retains nothing of the text, and never throws because of its content. It finds only what its rules cover and is no guarantee of
-// compliance; docs/reference/accuracy.md reports the measured misses.
+// compliance; docs/accuracy.md reports the measured misses.
 
 import { expectFraction } from '../../common/base/expect.ts';
 import { withinTurns } from '../rows/conversation.ts';

@@ -1,5 +1,5 @@
 // Reads the rule with which a hospital's IT department forbids training and evaluation on plain files, to which no approvals
-// apply (docs/guides/deploying.md).
+// apply (docs/deploy.md).
 
 import { adminRuleFile, readAdminRule } from '../../common/base/admin-rule.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';

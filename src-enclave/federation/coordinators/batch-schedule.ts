@@ -1,6 +1,6 @@
 // Schedules which hospitals take part in each step of synchronous training, and with how many rows. Every hospital completes a pass over
 // its rows in the same number of steps. A small hospital takes part less often instead of using tiny batches, because a gradient of one or
-// two rows would reveal them (docs/explanations/security.md).
+// two rows would reveal them (docs/security.md).
 
 import { z } from 'zod';
 

@@ -1,5 +1,5 @@
-// The sums that make the hospital and the patient the units of analysis (docs/guides/pooled-results.md). Each hospital computes its own exact
-// AUROC and design effects, and sends them multiplied by a weight, so that the totals give their weighted means.
+// The sums that make the hospital and the patient the units of analysis (docs/results.md#read-a-studys-results). Each hospital computes its
+// own exact AUROC and design effects, and sends them multiplied by a weight, so that the totals give their weighted means.
 
 import { roundUp } from '../../common/base/round-up.ts';
 import { meanOf } from '../../common/base/sums.ts';

@@ -1,6 +1,7 @@
 // Trains the layers after the cut of a split model, for a study's server. One optimiser spans all rounds, as in centralised training. Only
 // its state is journalled: the linear stage is deterministic, so it is fitted again after a restart, and the result is bit-identical.
-// This is step 4 of 4 of the paper's method 2 (docs/explanations/paper.md). The method begins in ml/training/activations/front-model.ts.
+// This is step 4 of 4 of the paper's method 2 (docs/architecture.md#the-paper). The method begins in
+// ml/training/activations/front-model.ts.
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { Executor } from '../../ml/engine/executor.ts';

@@ -1,7 +1,7 @@
 // Runs the server's layers of a split model. It collects hidden states from the hospitals and, once all have arrived or the deadline has
 // passed, trains on them as the only participant of the study's rounds. Late hospitals join the next round. Hospitals receive progress and
 // results, and can afterwards query a model that the server keeps.
-// This is step 3 of 4 of the paper's method 2 (docs/explanations/paper.md). Next, federation/local/split-trainer.ts does the training.
+// This is step 3 of 4 of the paper's method 2 (docs/architecture.md#the-paper). Next, federation/local/split-trainer.ts does the training.
 
 import type { Clock } from '../../common/base/clock.ts';
 import { Failure } from '../../common/base/failure.ts';

@@ -1,5 +1,6 @@
-// Turns a decoder into a classifier that is asked a question about each text (docs/guides/asked-classifier.md). The head reads the position
-// at which the model would begin its response. Stored adapters depend on the prompt and on the number of layers, so never change either.
+// Turns a decoder into a classifier that is asked a question about each text (docs/train.md#classify-by-asking-a-large-model). The head
+// reads the position at which the model would begin its response. Stored adapters depend on the prompt and on the number of layers, so
+// never change either.
 
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { layerOf } from './adapters/lora.ts';

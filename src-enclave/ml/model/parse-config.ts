@@ -1,5 +1,5 @@
-// Parses a model's config.json into our own configuration. This is the only list of the supported families; docs/guides/adding-a-family.md
-// explains how to add one.
+// Parses a model's config.json into our own configuration. This is the only list of the supported families;
+// docs/developing.md#add-a-model-family explains how to add one.
 
 import { z } from 'zod';
 

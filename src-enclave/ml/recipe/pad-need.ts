@@ -1,5 +1,5 @@
 // Derives from a study's terms how large a hospital's pad book must be. A hospital that runs out waits for a further book, so the
-// suggested size is a small multiple of the expected traffic, and not the most that the terms allow (docs/explanations/channel.md).
+// suggested size is a small multiple of the expected traffic, and not the most that the terms allow (docs/security.md#the-channel).
 
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';

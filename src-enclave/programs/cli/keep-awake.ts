@@ -1,5 +1,5 @@
 // Keeps Windows from going to sleep during a command that other parties wait for; the screen may still turn off. Other systems have a
-// wrapper command for this (docs/reference/platforms.md).
+// wrapper command for this (docs/install.md#requirements).
 
 /** ES_CONTINUOUS | ES_SYSTEM_REQUIRED of SetThreadExecutionState (winbase.h). */
 const preventSleepFlags = 0x80_00_00_01;

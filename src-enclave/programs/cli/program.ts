@@ -414,7 +414,7 @@ const commands: readonly TopCommand[] = [
   },
 ];
 
-/** All commands, grouped and ordered as in the help. docs/reference/cli.md is generated from them. */
+/** All commands, grouped and ordered as in the help. docs/cli.md is generated from them. */
 export const commandsByRole = Object.entries(roles).map(([role, heading]) => ({
   heading,
   commands: commands.filter((command) => command.role === role),

@@ -1,6 +1,7 @@
 // Runs a hospital's part in a split study over one connection. It computes any hidden states that it is missing, sends those that the
 // server lacks, and receives the adapters that the server trains on them.
-// This is step 2 of 4 of the paper's method 2 (docs/explanations/paper.md). Next, federation/server/server-layers.ts collects the states.
+// This is step 2 of 4 of the paper's method 2 (docs/architecture.md#the-paper). Next, federation/server/server-layers.ts collects the
+// states.
 
 import { sumOf } from '../../common/base/sums.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';

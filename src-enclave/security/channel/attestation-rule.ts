@@ -1,5 +1,5 @@
 // Reads the rule with which a hospital's IT department forbids studies whose server is not attested. It is set in the same way as the rule
-// for confinement (docs/guides/deploying.md).
+// for confinement (docs/deploy.md).
 
 import { adminRuleFile, readAdminRule } from '../../common/base/admin-rule.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';

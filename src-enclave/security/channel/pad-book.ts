@@ -1,7 +1,7 @@
 // Manages pad books: one-time pad bytes that only two machines share, generated on one and carried to the other by hand. A book is a folder
 // with book.json, pad.bin (one half for each direction) and a journal of its marks. Only one process may use it at a time, and bytes are
 // overwritten once they are used. A book that was issued for a study also holds the key of the server's side (sealed-pad.ts).
-// pad-records.ts encrypts a study's traffic with these bytes (docs/explanations/paper.md). Next, pad-marks.ts prevents their reuse.
+// pad-records.ts encrypts a study's traffic with these bytes (docs/architecture.md#the-paper). Next, pad-marks.ts prevents their reuse.
 
 import { randomBytes, randomFillSync } from 'node:crypto';
 import { mkdir, open, readFile, rm, stat, type FileHandle } from 'node:fs/promises';

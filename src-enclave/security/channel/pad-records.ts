@@ -1,7 +1,7 @@
 // Adds one-time pad encryption inside the AES-GCM records; either layer alone protects the data. The payload is XORed with bytes of the pad
 // book and authenticated with Poly1305 (RFC 8439, section 2.5) under 32 further pad bytes. Only a record that the outer layer has
 // authenticated may consume pad bytes, and a wrong tag discards its bytes and closes the session.
-// These are the paper's one-time pads between a hospital and the server (docs/explanations/paper.md). Next, pad-book.ts supplies them.
+// These are the paper's one-time pads between a hospital and the server (docs/architecture.md#the-paper). Next, pad-book.ts supplies them.
 
 import { poly1305 } from '@noble/ciphers/_poly1305.js';
 import { timingSafeEqual } from 'node:crypto';

@@ -1,5 +1,5 @@
 // The server's side of a study's pad book: one read-only file, encrypted under a key that only the hospital's side holds. The server's
-// operator can therefore neither read nor change a pad. docs/reference/pad-format.md describes the file.
+// operator can therefore neither read nor change a pad. docs/output-formats.md#pad-books describes the file.
 
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { z } from 'zod';

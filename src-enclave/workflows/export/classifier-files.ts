@@ -19,7 +19,7 @@ export function labelsOf({ sidecar, published, definition }: Trained): readonly 
 export const isMultiLabel = ({ definition: { head } }: Trained): boolean =>
   head.kind === 'classification' && head.isMultiLabel === true;
 
-/** Returns cloister.json and, if there is a decision rule, decision.json. See docs/reference/adapter-format.md. */
+/** Returns cloister.json and, if there is a decision rule, decision.json. See docs/output-formats.md. */
 export function classifierFiles(trained: Trained): readonly ExportFile[] {
   const { sidecar, decision } = trained;
   const described = { ...sidecar, ...readingForInference(trained), labels: labelsOf(trained) };

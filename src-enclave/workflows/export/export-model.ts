@@ -1,5 +1,5 @@
 // Exports a trained model, with its model card, in a format that other programs can load. The CLI and the app both use this entry point
-// (see docs/guides/export.md).
+// (see docs/predict-and-export.md#export-a-model).
 
 import { basename, dirname, extname, join, resolve } from 'node:path';
 

@@ -142,7 +142,7 @@ function gemmaNorm(name: string, values: Float32Array, config: LlamaConfig): Flo
 
 /**
  * Stands in for Cloister's decoding, without which a small model's summaries loop. It was chosen on held-out conversations
- * (docs/reference/note-study.md). A stronger one makes the model leave its input.
+ * of MTS-Dialog. A stronger one makes the model leave its input.
  */
 const repeatPenalty = { factor: 1.1, tokens: 64 };
 

@@ -153,7 +153,7 @@ function classifier(trained: Trained): Kind {
         ? []
         : [
             'transformers returns the logits of a single window. To reproduce Cloister’s predictions, add these ' +
-              `steps: ${outside.join('; ')}. See docs/reference/adapter-format.md for the Python code${instead === null ? '' : ', or export as onnx, which includes it'}.`,
+              `steps: ${outside.join('; ')}. See docs/output-formats.md for the Python code${instead === null ? '' : ', or export as onnx, which includes it'}.`,
           ],
   };
   if (!head.readsNeighbours) return standard;

@@ -35,7 +35,7 @@ export type ComparisonPlan = {
 const overheadSeconds = 10;
 /** The pace is measured on full batches. A simulation has small, padded ones, and also encrypts, saves and selects its models. */
 const simulationFactor = 2.5;
-/** How many times longer a whole run takes with shielding, and a split run with SPF (docs/reference/study/table.md). */
+/** How many times longer a whole run takes with shielding, and a split run with SPF (docs/comparison.md). */
 const shieldedFactor = 3;
 const sparseFactor = 1.4;
 /** The app plans once for its estimate and again at the start, so the measured speed is reused. */

@@ -65,10 +65,10 @@ function operatorNotes({ terms }: OfficeFolder, name: string): string {
   const isAttested = !terms.isSimulated && terms.unattested === undefined;
   if (terms.consortium?.isSubmitted)
     return isAttested
-      ? `Attach this folder to the running image as a further disk (docs/guides/server.md):\n\n  tar --format=ustar -cf pads.tar -C ${name} .\n`
+      ? `Attach this folder to the running image as a further disk (docs/server.md):\n\n  tar --format=ustar -cf pads.tar -C ${name} .\n`
       : `Copy the files in ${shelfName} into the running server’s folder of pad books. They are encrypted.\n`;
   const start = isAttested
-    ? `Add machine.json to this folder (docs/guides/server.md), and attach it to the image as its study disk:\n\n  tar --format=ustar -cf study.tar -C ${name} .`
+    ? `Add machine.json to this folder (docs/server.md), and attach it to the image as its study disk:\n\n  tar --format=ustar -cf study.tar -C ${name} .`
     : `Start the server beside this folder:\n\n  cloister serve ${name}`;
   return `${start}\n\nThe files in ${shelfName} are encrypted, and the server finds further ones there while it runs.\nTreat ${terms.id}${serverFileSuffix} like a password.\n`;
 }

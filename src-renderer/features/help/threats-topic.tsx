@@ -1,5 +1,5 @@
 // The help topic on the threat model. It gives equal space to what this version protects against and what it does not, summarising
-// docs/explanations/security.md for users.
+// docs/security.md for users.
 
 import type { ReactElement } from 'react';
 import { Card } from '../../components/card.tsx';

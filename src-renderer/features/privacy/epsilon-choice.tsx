@@ -16,7 +16,7 @@ import { Note } from '../../components/note.tsx';
 import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-/** The values of ε on offer, which are those measured in docs/reference/accuracy.md. */
+/** The values of ε on offer, which are those measured in docs/accuracy.md. */
 const levels = [8, 3, 1] as const;
 
 /** Returns about how many of 100 membership inference guesses (whether a person was in the data) the best attacker gets right at this ε. */

@@ -33,7 +33,7 @@ export type Dataset = {
   readonly isEligible?: (row: Row) => boolean;
   /** True if the model is the one that `--encoder` names, instead of the built-in one. */
   readonly hasOwnEncoder?: true;
-  /** A published score on the same test set. docs/reference/study/README.md names its source. */
+  /** A published score on the same test set. tests/bench/README.md names its source. */
   readonly published?: string;
 };
 

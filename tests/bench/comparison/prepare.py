@@ -2,7 +2,7 @@
 
 Usage: python3 tests/bench/comparison/prepare.py DOWNLOADS DATA_FOLDER
 
-DOWNLOADS holds the unpacked datasets, in any subfolders. docs/reference/study/README.md says where they are published.
+DOWNLOADS holds the unpacked datasets, in any subfolders. tests/bench/README.md says where they are published.
 """
 
 import csv
@@ -13,7 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 # Random draws that the manual's figures rest on: the subsets of two tables, and the splits of five.
-DRAWN = json.loads((Path(__file__).parents[3] / "docs/reference/study/row-numbers.json").read_text("utf-8"))
+DRAWN = json.loads((Path(__file__).parent / "row-numbers.json").read_text("utf-8"))
 
 
 def find(downloads, name):

@@ -93,9 +93,6 @@ function scoreTable(shown: readonly Measured[], cell: Cell): string {
 
 const scoreWithSeeds: Cell = (own, dataset) => `${score(own, dataset)} (${own.length})`;
 
-/** Returns the README's table, which has the scores on the large datasets. */
-export const summaryTable = (results: readonly Result[]): string => scoreTable(groupsIn(results).large, score);
-
 function dataTable(all: readonly Measured[]): string {
   const rows = all.map(({ title, sizes, runs }) => [
     title,
@@ -110,10 +107,9 @@ function dataTable(all: readonly Measured[]): string {
 export function comparisonPage(results: readonly Result[]): string {
   const { large, small, withoutMethods } = groupsIn(results);
   const tables = (cell: Cell): string[] => [large, small].map((shown) => table(shown, cell));
-  const dates = listed(results.map(({ date }) => date));
   const blocks = [
-    '# Results of the comparison',
-    `\`npm run study\` wrote this page (${dates}). [Comparing the paper's methods](README.md) explains it.`,
+    "# Comparison of the paper's methods",
+    "`npm run study` writes this page. [Accuracy](accuracy.md#the-papers-methods) interprets it, and [the benchmarks' page](../tests/bench/README.md#run-the-comparison) has the commands and methods.",
     '## Scores',
     'Scores are means over the seeds, whose number is in brackets. They are in %, except perplexity, where lower is better. A † means that a run kept the linear stage, without fine-tuning. An empty cell was not measured.',
     ...[large, small, withoutMethods].map((shown) => scoreTable(shown, scoreWithSeeds)),

@@ -215,6 +215,6 @@ describe('the app', () => {
   });
 });
 
-it('docs/reference/combinations.md is up to date', async () => {
+it('docs/combinations.md is up to date', async () => {
   expect(readFileSync(pagePath, 'utf8'), 'Run `node build/combinations-page.ts`.').toBe(await combinationsPage());
 });

@@ -8,7 +8,7 @@ it('finds dates in any format, and mistakes no value, dose, score or stage for a
   expect(found.dates.marked).toBeGreaterThan(200);
 });
 
-// Model-labelled letters: floors, so that a change that loses something is seen. What is measured stands in docs/reference/accuracy.md.
+// Model-labelled letters: floors, so that a change that loses something is seen. What is measured stands in docs/accuracy.md.
 describe.each(['seen', 'unseen', 'ordinary'] as const)('findIdentifiers in %s letters', (file) => {
   const score = scoreLetters(markedLetters(file));
 

@@ -1,4 +1,4 @@
-// The app contacts only the destinations in docs/guides/deploying.md. A mock proxy on loopback records each request and forwards none.
+// The app contacts only the destinations in docs/deploy.md. A mock proxy on loopback records each request and forwards none.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -116,7 +116,7 @@ describe.runIf(process.platform === 'linux')('npm start', { timeout: 60_000 }, (
 
   test('explains a sandbox that the system forbids', async () => {
     const { start } = await freshCheckout({ runtime: 'echo The SUID sandbox helper binary was found >&2; exit 133' });
-    expect(await start()).toEqual(inBrowser(/Ubuntu 24\.04.*docs\/guides\/starting\.md/));
+    expect(await start()).toEqual(inBrowser(/Ubuntu 24\.04.*docs\/install\.md/));
   });
 
   test('keeps the exit code of an app that failed for another reason', async () => {

@@ -1,4 +1,4 @@
-// Texts worked out from what a hospital sends: it succeeds where docs/explanations/security.md says so, and is no better than a coin where secure
+// Texts worked out from what a hospital sends: it succeeds where docs/security.md says so, and is no better than a coin where secure
 // aggregation or noise hide them. `node tests/bench/words-in-span.ts` has the figures of the built-in model.
 
 import { describe, expect, it } from 'vitest';

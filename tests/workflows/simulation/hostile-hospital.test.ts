@@ -1,5 +1,5 @@
 // Measures how many points of accuracy one malicious hospital of eight costs, with the built-in model on question pairs. It is part of the
-// soak, and checks the figures in docs/explanations/training-modes.md.
+// soak, and checks the figures in docs/accuracy.md#attacks.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -189,7 +189,7 @@ describe.runIf(isSoak)('one malicious hospital of eight costs at most 2 points',
       label: 'entails',
       split,
     };
-    // A learning rate turns off the linear stage, whose sums one hospital can corrupt (docs/explanations/security.md).
+    // A learning rate turns off the linear stage, whose sums one hospital can corrupt (docs/security.md).
     const ready = await prepareHospitals({ ...data, together: 'steps', learningRate: 0.002 });
     expect(Math.max(...(await costsOf(ready, [...outlying, ...inconspicuous])))).toBeLessThanOrEqual(2);
   });

@@ -70,7 +70,7 @@ export const adapterFailures = {
   formatCannotHold:
     'Dieses Modell lässt sich nicht im Format {{format}} speichern (technische Angabe: {{what}}). {{remedy}}',
   noExportFormat:
-    'Kein Exportformat unterstützt das. Laden Sie den Ordner des Adapters direkt mit PEFT (docs/reference/adapter-format.md).',
+    'Kein Exportformat unterstützt das. Laden Sie den Ordner des Adapters direkt mit PEFT (docs/output-formats.md).',
   exportInstead: 'Exportieren Sie das Modell stattdessen als {{format}}.',
   exportNotFinite:
     'Mit diesem Adapter enthält der Tensor {{name}} ungültige Zahlen (NaN oder unendlich). Trainieren Sie den Adapter erneut.',

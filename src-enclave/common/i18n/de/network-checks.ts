@@ -234,17 +234,17 @@ export const networkChecks = {
       'unconfined-off':
         'Bitte entfernen Sie „off“ aus /etc/cloister/confinement oder die Variable CLOISTER_CONFINEMENT.',
       'unconfined-system':
-        'Bitte verwenden Sie Linux oder unter Windows die für alle Benutzer installierte App, für die eine Firewall-Regel gilt (docs/guides/deploying.md).',
+        'Bitte verwenden Sie Linux oder unter Windows die für alle Benutzer installierte App, für die eine Firewall-Regel gilt (docs/deploy.md).',
       'unconfined-library':
         'Bitte installieren Sie Cloister neu und prüfen Sie, ob ein Sicherheitsprogramm seine nativen Dateien zurückhält.',
       'unconfined-kernel': 'Bitte verwenden Sie Linux 5.19 oder neuer, mit seccomp-Filtern und Landlock.',
       'firewall-set': 'Es ist nichts zu ändern: Mehr kann Cloister unter Windows nicht sperren.',
       'firewall-not-applied':
-        'Bitte schalten Sie die Firewall für alle Profile ein und verteilen Sie die Regel für cloister-enclave.exe per Gruppenrichtlinie oder Intune (docs/guides/deploying.md).',
+        'Bitte schalten Sie die Firewall für alle Profile ein und verteilen Sie die Regel für cloister-enclave.exe per Gruppenrichtlinie oder Intune (docs/deploy.md).',
       'firewall-none':
-        'Bitte installieren Sie Cloister für alle Benutzer oder sperren Sie cloister-enclave.exe in der Firewall (docs/guides/deploying.md).',
+        'Bitte installieren Sie Cloister für alle Benutzer oder sperren Sie cloister-enclave.exe in der Firewall (docs/deploy.md).',
       required:
-        'Die Abschottung braucht Linux 5.19 oder neuer mit seccomp-Filtern und Landlock, unter Windows die App mit ihrer Firewall-Regel. Bitte stellen Sie das bereit oder heben Sie die Vorgabe auf (docs/guides/deploying.md).',
+        'Die Abschottung braucht Linux 5.19 oder neuer mit seccomp-Filtern und Landlock, unter Windows die App mit ihrer Firewall-Regel. Bitte stellen Sie das bereit oder heben Sie die Vorgabe auf (docs/deploy.md).',
     },
   },
 };

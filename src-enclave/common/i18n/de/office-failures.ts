@@ -12,7 +12,7 @@ export const officeFailures = {
   policyWithoutHospitals:
     'Diese Attestierungsrichtlinie nennt keine zugelassene Software für Krankenhäuser, daher würde der Server jedes Krankenhaus ablehnen. Bitten Sie den Serverbetreiber um eine Richtlinie, die die Computer der Krankenhäuser einschließt.',
   policyWithoutServer:
-    'Diese Attestierungsrichtlinie nennt keine zugelassene Software für den Server, daher würde jedes Krankenhaus den Server ablehnen. Lesen Sie in docs/explanations/attestation.md nach, was sie nennen muss.',
+    'Diese Attestierungsrichtlinie nennt keine zugelassene Software für den Server, daher würde jedes Krankenhaus den Server ablehnen. Lesen Sie in docs/security.md#attestation nach, was sie nennen muss.',
   validatorsNotAllowed:
     'Die Bedingungen dieser Studie lassen keine validierenden Krankenhäuser zu. Um ihr Ergebnis zu validieren, legen Sie eine eigene Studie an.',
   trainerCannotValidate:

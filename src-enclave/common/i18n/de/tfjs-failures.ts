@@ -6,7 +6,7 @@ export const tfjsFailures = {
   tfjsNodeNotFetched:
     'npm konnte tfjs-node nicht installieren ({{cause}}). Prüfen Sie, ob npm im PATH liegt und seine Registry erreicht.',
   tfjsNodeNotBuilt:
-    'Das Installationsskript von tfjs-node ist fehlgeschlagen ({{cause}}). Es muss den Download-Server von Google oder einen Spiegelserver erreichen. Ohne vorkompilierte Anbindung braucht es außerdem Python und einen C++-Compiler, unter Windows Visual Studio. Siehe docs/reference/engines.md.',
+    'Das Installationsskript von tfjs-node ist fehlgeschlagen ({{cause}}). Es muss den Download-Server von Google oder einen Spiegelserver erreichen. Ohne vorkompilierte Anbindung braucht es außerdem Python und einen C++-Compiler, unter Windows Visual Studio. Siehe docs/hardware.md.',
   tfjsNodeNotWorking:
     'tfjs-node wurde heruntergeladen, funktioniert aber auf diesem Computer nicht ({{cause}}). Verwenden Sie stattdessen die Standard-Engine.',
   tfjsNodeWrong:

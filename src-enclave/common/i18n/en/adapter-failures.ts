@@ -77,7 +77,7 @@ export const adapterFailures = {
   exportNeedsAdapter: 'The format gguf-lora needs an adapter. Specify a run folder or an adapter folder.',
   formatCannotHold: 'The format {{format}} does not support {{what}}. {{remedy}}',
   noExportFormat:
-    'No export format supports this. Load the adapter folder directly with PEFT (docs/reference/adapter-format.md).',
+    'No export format supports this. Load the adapter folder directly with PEFT (docs/output-formats.md).',
   exportInstead: 'Export the model as {{format}} instead.',
   exportNotFinite: 'With this adapter, the tensor {{name}} contains NaN or infinite values. Train the adapter again.',
   exportOverflows:

@@ -224,17 +224,17 @@ export const networkChecks = {
       'network-only': 'Please use Linux 5.19 or newer, with landlock in its list of security modules (lsm=).',
       'unconfined-off': 'Please remove “off” from /etc/cloister/confinement, or unset CLOISTER_CONFINEMENT.',
       'unconfined-system':
-        'Please use Linux, or install the Windows app for all users, which adds a firewall rule (docs/guides/deploying.md).',
+        'Please use Linux, or install the Windows app for all users, which adds a firewall rule (docs/deploy.md).',
       'unconfined-library':
         'Please reinstall Cloister, and check whether security software blocks its native libraries.',
       'unconfined-kernel': 'Please use Linux 5.19 or newer, with seccomp filters and Landlock enabled.',
       'firewall-set': 'No change is needed: Cloister cannot restrict the process further on Windows.',
       'firewall-not-applied':
-        'Please turn on the firewall for all profiles, and deploy the rule for cloister-enclave.exe by Group Policy or Intune (docs/guides/deploying.md).',
+        'Please turn on the firewall for all profiles, and deploy the rule for cloister-enclave.exe by Group Policy or Intune (docs/deploy.md).',
       'firewall-none':
-        'Please install Cloister for all users, or block cloister-enclave.exe in the firewall (docs/guides/deploying.md).',
+        'Please install Cloister for all users, or block cloister-enclave.exe in the firewall (docs/deploy.md).',
       required:
-        'Confinement needs Linux 5.19 or newer with seccomp filters and Landlock, or the Windows app with its firewall rule. Please provide one of these, or stop requiring confinement (docs/guides/deploying.md).',
+        'Confinement needs Linux 5.19 or newer with seccomp filters and Landlock, or the Windows app with its firewall rule. Please provide one of these, or stop requiring confinement (docs/deploy.md).',
     },
   },
 } as const;

@@ -16,7 +16,7 @@ export const officeFailures = {
   policyWithoutHospitals_terminal:
     'This attestation policy lists no approved software for hospitals, so the server would reject every hospital. Create the policy with cloister policy --hospital-tpm-key.',
   policyWithoutServer:
-    'This attestation policy lists no approved software for the server, so every hospital would reject the server. See docs/explanations/attestation.md for what to list.',
+    'This attestation policy lists no approved software for the server, so every hospital would reject the server. See docs/security.md#attestation for what to list.',
   validatorsNotAllowed:
     'This study’s terms do not allow validating hospitals. To validate its result, create a separate study.',
   validatorsNotAllowed_terminal:

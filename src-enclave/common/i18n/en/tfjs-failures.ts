@@ -8,7 +8,7 @@ export const tfjsFailures = {
   tfjsNodeNotFetched:
     'npm could not install tfjs-node ({{cause}}). Check that npm is on the PATH and can reach its registry.',
   tfjsNodeNotBuilt:
-    'The install script of tfjs-node failed ({{cause}}). It must reach Google’s download server or a mirror. Without a prebuilt binding, it also needs Python and a C++ compiler, which is Visual Studio on Windows. See docs/reference/engines.md.',
+    'The install script of tfjs-node failed ({{cause}}). It must reach Google’s download server or a mirror. Without a prebuilt binding, it also needs Python and a C++ compiler, which is Visual Studio on Windows. See docs/hardware.md.',
   tfjsNodeNotWorking:
     'tfjs-node was downloaded, but does not work on this computer ({{cause}}). Use the default engine instead.',
   tfjsNodeWrong: 'The results of tfjs-node differ from the reference results. Use the default engine instead.',

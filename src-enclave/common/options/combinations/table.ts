@@ -1,5 +1,5 @@
 // The table of settings that cannot be combined. Everything else combines freely. Refusals on the command line and in the app,
-// docs/reference/combinations.md and the pairwise tests all come from it. A hospital does not rely on the study office having applied the table: it
+// docs/combinations.md and the pairwise tests all come from it. A hospital does not rely on the study office having applied the table: it
 // validates signed terms with `termsSchema`.
 
 import { classifiesOneText, supports, taskNames, isGenerative } from '../../schemas/tasks/index.ts';

@@ -1,4 +1,5 @@
-// Schemas for adding a file to a dataset and removing one (docs/guides/adding-letters.md). They hold counts, column names and labels, but no text.
+// Schemas for adding a file to a dataset and removing one (docs/import.md#add-letters). They hold counts, column names and labels, but no
+// text.
 
 import { z } from 'zod';
 import { consentAnswerSchema, consentFindingsSchema } from './consent-reading.ts';

@@ -1,5 +1,5 @@
 // Recognises the headings of columns that may record consent. A stem anywhere in a heading raises the question. Only a heading that is
-// understood as a whole tells what a "yes" under it means, or that the column is clinical (docs/guides/consent-sources.md).
+// understood as a whole tells what a "yes" under it means, or that the column is clinical (docs/consent.md#read-consent-from-a-file).
 
 /**
  * - `opt-in` records who agreed, and `opt-out` who objected.

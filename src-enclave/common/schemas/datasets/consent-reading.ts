@@ -1,5 +1,5 @@
-// Describes how the patients' consent is read from a file, and what that reading finds (docs/guides/consent-sources.md). The findings hold
-// column names, redacted cell values and counts, and only the IDs of those patients whose consent meets a refusal.
+// Describes how the patients' consent is read from a file, and what that reading finds (docs/consent.md#read-consent-from-a-file). The
+// findings hold column names, redacted cell values and counts, and only the IDs of those patients whose consent meets a refusal.
 
 import { z } from 'zod';
 import { consentHeadingOf } from './consent-headings.ts';

@@ -1,5 +1,5 @@
 // Schemas and rules for a dataset's table, which shows each row with its record ID, its human value, its prediction and its status. A row
-// has one value for each field of a form, and a single value in other tasks. See docs/guides/table.md.
+// has one value for each field of a form, and a single value in other tasks. See docs/label-and-review.md#review-predictions.
 
 import { z } from 'zod';
 import { filledValueSchema } from '../results/filled-form.ts';

@@ -1,5 +1,5 @@
 // Schemas for reviewing a dataset's labels: the list, the likely mistakes and the second annotator's sample. A label is an index into the
-// dataset's label names, and `row` is a row's position in the stored version. See docs/guides/reviewing-labels.md.
+// dataset's label names, and `row` is a row's position in the stored version. See docs/label-and-review.md#check-the-labels.
 
 import { z } from 'zod';
 import { dataNoteSchema } from './notes.ts';

@@ -1,5 +1,5 @@
 // Schemas for labelling a dataset that was imported without labels: the settings asked for at import, and the data that the labelling
-// screen shows. See docs/guides/labelling.md.
+// screen shows. See docs/label-and-review.md.
 
 import { z } from 'zod';
 import { hasTarget, supports, type Task, specOf } from '../tasks/index.ts';

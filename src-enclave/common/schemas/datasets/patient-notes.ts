@@ -1,4 +1,4 @@
-// The format of a patient's joined notes, which a patient-level model reads as one text (docs/guides/patient-labels.md).
+// The format of a patient's joined notes, which a patient-level model reads as one text (docs/train.md#one-label-for-a-patients-notes).
 
 import { recordSeparator } from '../../base/record-separator.ts';
 

@@ -1,4 +1,4 @@
-// Schemas for questions that share their letters (docs/guides/adding-letters.md). Each question is a dataset of its own.
+// Schemas for questions that share their letters (docs/import.md#add-letters). Each question is a dataset of its own.
 
 import { z } from 'zod';
 import { formSchema } from '../tasks/fields/form.ts';

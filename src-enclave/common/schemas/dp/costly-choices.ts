@@ -1,5 +1,5 @@
 // Names the choices that are known to cost accuracy under differential privacy, each with its measured cost and the better choice. The
-// figures come from tests/bench/private-accuracy.ts, and docs/reference/accuracy.md has the full results.
+// figures come from tests/bench/private-accuracy.ts, and docs/accuracy.md has the full results.
 
 import { minHospitalsInSum } from '../../wire/aggregation-rule.ts';
 import { sentence, type Sentence } from '../../i18n/sentence.ts';

@@ -1,5 +1,5 @@
 // The calibration and decision thresholds that turn a classifier's logits into probabilities and a label. They are fitted on held-out rows
-// after training, and saved as decision.json next to the adapter (see docs/reference/adapter-format.md). A model without them uses the plain softmax
+// after training, and saved as decision.json next to the adapter (see docs/output-formats.md). A model without them uses the plain softmax
 // and predicts the most probable label.
 
 import { z } from 'zod';

@@ -1,4 +1,4 @@
-// The formats in which a trained model can be exported for other programs (see docs/guides/export.md).
+// The formats in which a trained model can be exported for other programs (see docs/predict-and-export.md#export-a-model).
 
 import { z } from 'zod';
 

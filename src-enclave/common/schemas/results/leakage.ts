@@ -20,7 +20,7 @@ export const leakageSchema = z.object({
       score: z.number(),
     })
     .nullable(),
-  /** True if these figures rest on one to four rows or positives, and so must not be published (docs/explanations/small-counts.md). */
+  /** True if these figures rest on one to four rows or positives, and so must not be published (docs/data-protection.md#small-counts). */
   hasSmallCount: z.boolean(),
 });
 export type Leakage = z.infer<typeof leakageSchema>;

@@ -1,5 +1,5 @@
 // The provenance record of an adapter: what it was trained on, and with which privacy guarantee. It is stored in cloister.json and
-// travels with the adapter, so it must never hold a path, a file name, or a hash or count of rows (docs/reference/adapter-format.md).
+// travels with the adapter, so it must never hold a path, a file name, or a hash or count of rows (docs/output-formats.md).
 
 import { z } from 'zod';
 import { wantedPrivacySchema, type WantedPrivacy } from '../dp/dp-plan.ts';

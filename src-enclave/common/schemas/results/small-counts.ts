@@ -1,5 +1,5 @@
-// Applies the small-count rule (docs/explanations/small-counts.md) to tables and test results that are published. It suppresses a small number of rows
-// with or without a label, and the figures from which that number follows.
+// Applies the small-count rule (docs/data-protection.md#small-counts) to tables and test results that are published. It suppresses a small
+// number of rows with or without a label, and the figures from which that number follows.
 
 import { sumBy } from '../../base/sums.ts';
 import { isSmallCount, minShownCount } from '../study/count-terms.ts';

@@ -1,5 +1,5 @@
 // The hub models that Cloister suggests when the built-in English model is not suitable. tests/bench/suggested-models.ts measured their
-// resource needs, on the machine that docs/reference/models.md names.
+// resource needs, on the machine that docs/train.md#choose-a-base-model names.
 
 type SuggestedModel = {
   /** The key of the model's description in the message catalogues. */

@@ -1,4 +1,4 @@
-// The rule that keeps a hospital's exact sums in two studies from being subtracted. docs/explanations/security.md gives the reasons.
+// The rule that keeps a hospital's exact sums in two studies from being subtracted. docs/security.md gives the reasons.
 
 import { z } from 'zod';
 import { identitySchema } from './consortium.ts';

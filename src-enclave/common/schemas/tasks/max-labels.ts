@@ -1,2 +1,2 @@
-/** The maximum number of labels in a dataset, a run or a study (docs/reference/many-labels.md). */
+/** The maximum number of labels in a dataset, a run or a study (docs/train.md#multi-label-classification). */
 export const maxLabels = 2000;

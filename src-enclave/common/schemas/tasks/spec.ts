@@ -1,5 +1,5 @@
 // The specification of a task: its input shape, target, defaults, unsupported features and display texts. The code that encodes, trains and
-// evaluates each task is in src-enclave/ml/tasks, and docs/guides/development.md explains how to add one.
+// evaluates each task is in src-enclave/ml/tasks, and docs/developing.md explains how to add one.
 
 import type { ResultLanguage } from '../../i18n/result-numbers.ts';
 import type { Edit } from './spans/offsets.ts';

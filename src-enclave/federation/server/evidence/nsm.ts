@@ -1,6 +1,6 @@
 // Obtains attestation documents in an AWS Nitro enclave. /dev/nsm requires ioctl, which Node cannot call without native code, so a small
-// helper supplied by the operator does that and writes the document to its standard output (docs/reference/evidence-providers.md). The helper runs
-// without a shell and with an empty environment, and its output is limited in size.
+// helper supplied by the operator does that and writes the document to its standard output (docs/server.md#choose-an-evidence-provider).
+// The helper runs without a shell and with an empty environment, and its output is limited in size.
 
 import { execFile } from 'node:child_process';
 import { access, constants, stat } from 'node:fs/promises';
@@ -39,7 +39,7 @@ export async function nsmProvider(
   const missing = (error?: unknown): Failure =>
     new Failure(
       'option-invalid',
-      'The nsm evidence provider needs a helper program that accesses /dev/nsm. Pass the program with --nsm-helper (see docs/reference/evidence-providers.md).',
+      'The nsm evidence provider needs a helper program that accesses /dev/nsm. Pass the program with --nsm-helper (see docs/server.md#choose-an-evidence-provider).',
       { cause: error },
     );
   if (nsmHelper === null) throw missing();

@@ -23,7 +23,7 @@ export type ProviderOptions = {
   readonly tpm?: string;
   /** The manufacturer's collateral files for this machine. They are read again for every attestation, so that they can be renewed. */
   readonly collateralFiles: readonly string[];
-  /** The path of the helper program that accesses /dev/nsm (see docs/reference/evidence-providers.md). */
+  /** The path of the helper program that accesses /dev/nsm (see docs/server.md#choose-an-evidence-provider). */
   readonly nsmHelper: string | null;
   /** The 32-byte measurement that a simulated server reports. The default is the standard simulated measurement. */
   readonly simulatedMeasurement?: Uint8Array;

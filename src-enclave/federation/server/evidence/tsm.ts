@@ -134,7 +134,7 @@ async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<
   } catch (error) {
     throw new Failure(
       'option-invalid',
-      `Cannot request an attestation report in ${tsmFolder}. Either this machine is not a confidential VM, or the server’s user lacks permission. See docs/reference/evidence-providers.md for the required permission.`,
+      `Cannot request an attestation report in ${tsmFolder}. Either this machine is not a confidential VM, or the server’s user lacks permission. See docs/server.md#choose-an-evidence-provider for the required permission.`,
       { cause: error },
     );
   }

@@ -1,6 +1,6 @@
 // Protects outsourced matrix products with one-time pads. The accelerator receives X + R, and this process or a second accelerator computes
 // R·W. The difference of the two results is exactly X·W, because X·W always fits in 32 bits. Every result is verified before it is used.
-// This is step 2 of 2 of the paper's method 1 (docs/explanations/paper.md). accelerator-server.ts is the untrusted side.
+// This is step 2 of 2 of the paper's method 1 (docs/architecture.md#the-paper). accelerator-server.ts is the untrusted side.
 
 import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';

@@ -1,6 +1,6 @@
 // Runs a program with its frozen linear layers outsourced to an accelerator, which sees the activations only under one-time pads. This is
 // model slicing, method 1 of arXiv 2401.09796, in exact arithmetic. Everything else runs on an executor in the isolated process.
-// This is step 1 of 2 of that method (docs/explanations/paper.md). Next, exchanger.ts protects each product.
+// This is step 1 of 2 of that method (docs/architecture.md#the-paper). Next, exchanger.ts protects each product.
 
 import { setImmediate } from 'node:timers/promises';
 import { elementCount } from '../../../common/base/named-tensors.ts';

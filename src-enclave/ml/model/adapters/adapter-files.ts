@@ -1,5 +1,5 @@
 // Saves and loads an adapter in PEFT's format: adapter_config.json and adapter_model.safetensors. A cloister.json beside them holds what
-// PEFT has no field for (pooling, label names, input length). See docs/reference/adapter-format.md.
+// PEFT has no field for (pooling, label names, input length). See docs/output-formats.md.
 
 import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';

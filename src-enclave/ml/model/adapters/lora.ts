@@ -1,7 +1,8 @@
 // Implements LoRA (Hu et al. 2021): y = W·x + s·B·A·x on selected linear layers, with s = alpha / r, or alpha / √r for rsLoRA
 // (Kalajdzievski 2023). DoRA (Liu et al. 2024) uses only the direction of each output's weights in W + s·B·A, and trains their magnitude m
 // separately. Targets, patterns and layers are matched as in PEFT.
-// LoRA is the default adapter of both of the paper's methods (docs/explanations/paper.md). P-tuning v2 is in prefix.ts, and SPF in sparse.ts.
+// LoRA is the default adapter of both of the paper's methods (docs/architecture.md#the-paper). P-tuning v2 is in prefix.ts, and SPF in
+// sparse.ts.
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';

@@ -1,6 +1,6 @@
 // Implements P-tuning v2 (Liu et al. 2021), which PEFT calls prefix tuning: trained keys and values are prepended in every layer. They get
 // no rotary embedding, and the positions of real tokens start at the number of virtual tokens.
-// The paper's method 1 trains this adapter or LoRA (docs/explanations/paper.md). Next, sparse.ts has SPF, which method 2 can add.
+// The paper's method 1 trains this adapter or LoRA (docs/architecture.md#the-paper). Next, sparse.ts has SPF, which method 2 can add.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';

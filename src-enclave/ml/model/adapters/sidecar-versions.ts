@@ -1,5 +1,5 @@
 // Decides the `schema` of cloister.json. A reader must apply an adapter as its author does, or refuse it. Not every reader refuses an
-// unknown setting, so a setting that affects results also raises the schema (docs/reference/adapter-format.md).
+// unknown setting, so a setting that affects results also raises the schema (docs/output-formats.md).
 
 import type { WordHead } from '../heads/word-head.ts';
 import { schemaFor } from './word-file.ts';

@@ -1,5 +1,5 @@
 // Reads and writes sparse_deltas.safetensors, which holds the trained changes to selected rows of the base model. PEFT has no place for
-// them; docs/explanations/split.md shows a few lines of Python that add them to the base model.
+// them; assets/export/merge.py adds them to the base model.
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';

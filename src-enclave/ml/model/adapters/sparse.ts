@@ -1,7 +1,7 @@
 // Implements SPF, sparsification parameter fine-tuning (arXiv 2401.09796). It trains the attention heads and the rows of the first FFN
 // layer whose weights have the largest L1 norms, and leaves the rest frozen. The trained and saved parameter is a delta to those rows that
 // starts at zero, so no base weights are copied.
-// The paper's method 2 trains SPF together with LoRA (docs/explanations/paper.md). That method begins in
+// The paper's method 2 trains SPF together with LoRA (docs/architecture.md#the-paper). That method begins in
 // ml/training/activations/front-model.ts.
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';

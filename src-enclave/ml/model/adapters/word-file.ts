@@ -1,5 +1,5 @@
 // Reads and writes word_head.safetensors, which is saved with an adapter whose head also uses word counts. PEFT ignores it;
-// docs/reference/adapter-format.md describes the format and has Python code to read it.
+// docs/output-formats.md describes the format, and assets/export/classify.py reads it.
 
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';

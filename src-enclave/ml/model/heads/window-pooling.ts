@@ -5,7 +5,7 @@
 import { textLoss } from '../objectives/index.ts';
 import type { Targeted } from '../objectives/objective.ts';
 
-/** Pooling tends to the mean as this approaches 0, and to the maximum as it grows. It is part of the format (docs/reference/adapter-format.md). */
+/** Pooling tends to the mean as this approaches 0, and to the maximum as it grows. It is part of the format (docs/output-formats.md). */
 const sharpness = 4;
 
 export type Pooled = {

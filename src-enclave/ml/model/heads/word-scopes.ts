@@ -1,7 +1,7 @@
 // Splits a text into words, and sorts them into those that are affirmed, those that are denied or hypothetical, and those about a relative.
 // The word model counts each group separately, so "no carcinoma" never earns the weight of "carcinoma". The method is that of ConText
 // (Harkema et al. 2009): a cue governs the neighbouring words of its clause. It knows English cues and the commonest German and Spanish
-// ones. These patterns are part of the adapter format, and docs/reference/adapter-format.md has them in Python.
+// ones. These patterns are part of the adapter format, and assets/export/classify.py has them in Python.
 //
 // Rules mark the scopes instead of the encoder, because exported word features must work without it. Denied words are counted instead of
 // dropped, so that a label such as "never smoked" can be learned.

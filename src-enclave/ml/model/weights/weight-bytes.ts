@@ -1,4 +1,4 @@
-// Computes how much memory a model's weights take in the engine, which depends on the arithmetic (docs/reference/engines.md).
+// Computes how much memory a model's weights take in the engine, which depends on the arithmetic (docs/hardware.md).
 
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { bitsOfSteps, int4Grouping, isPlainGrouping, type Grouping } from '../../engine/weight-groups.ts';

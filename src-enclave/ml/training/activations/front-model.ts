@@ -1,6 +1,7 @@
 // A hospital's side of a split model: it runs the layers before the cut, for training and for predictions, and describes each text to the
 // server. Words are redacted here before they are sent.
-// This is step 1 of 4 of the paper's method 2 (docs/explanations/paper.md). Next, programs/hospital/split-part.ts sends the hidden states.
+// This is step 1 of 4 of the paper's method 2 (docs/architecture.md#the-paper). Next, programs/hospital/split-part.ts sends the hidden
+// states.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';

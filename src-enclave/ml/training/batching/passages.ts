@@ -1,5 +1,5 @@
 // Splits a long text into passages that each fit into a window, without gaps or overlap. It prefers to break at the end of a sentence, then
-// of a line, then of a word, so that a negation stays with what it negates. docs/reference/adapter-format.md has the same algorithm in Python.
+// of a line, then of a word, so that a negation stays with what it negates. assets/export/classify.py has the same algorithm in Python.
 
 /** `start` and `end` are offsets into the text in UTF-16 code units. */
 export type Passage = { readonly start: number; readonly end: number; readonly ids: readonly number[] };

@@ -6,7 +6,7 @@ import { passagesOf, type Passage, type Tokenize } from './passages.ts';
 /** `wording` is what the model reads: the statement after its heading. */
 type StatementPassage = Passage & { readonly wording: string };
 
-/** The statements of a text with at most this many tokens can be joined. It is part of the format (docs/reference/adapter-format.md). */
+/** The statements of a text with at most this many tokens can be joined. It is part of the format (docs/output-formats.md). */
 const maxJoinedTokens = 64;
 
 /** Joins the statements of a short text into one passage, with a full stop after each. The passages of a longer text stay as they are. */

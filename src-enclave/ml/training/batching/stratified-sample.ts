@@ -1,6 +1,6 @@
-// The rule by which training takes a sample of its rows (docs/reference/limits.md). Rows are grouped by their rarest label, and every group keeps its
-// share to within one row. A fit that can weight its rows also gets a minimum number from each rare group, with weights that restore the
-// group's share (inverse probability weighting).
+// The rule by which training takes a sample of its rows (docs/limits.md#sizes). Rows are grouped by their rarest label, and every group
+// keeps its share to within one row. A fit that can weight its rows also gets a minimum number from each rare group, with weights that
+// restore the group's share (inverse probability weighting).
 
 import { evenlySpread } from '../evaluation/evaluation.ts';
 

@@ -1,6 +1,6 @@
 // The default number of steps and sampling rate of DP-SGD. They do not depend on the number of people, because a study fixes them, and with
 // them the noise level, before any hospital has joined. A step's noise does not grow with its batch, so batches are large and steps are
-// few. docs/reference/accuracy.md has the results.
+// few. docs/accuracy.md has the results.
 
 import type { DpSchedule } from '../../../common/schemas/dp/dp-plan.ts';
 

@@ -1,5 +1,5 @@
 // Recommends synchronous training or training in rounds, with a reason, from the hospitals' label distributions and bandwidth. Synchronous
-// training matches centralised training however the labels are distributed (docs/reference/accuracy.md). But every step transfers a gradient and new
+// training matches centralised training however the labels are distributed (docs/accuracy.md). But every step transfers a gradient and new
 // weights, so a very slow connection or a very large adapter favours rounds.
 
 import { sumOf } from '../../../common/base/sums.ts';

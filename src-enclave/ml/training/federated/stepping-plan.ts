@@ -9,7 +9,7 @@ import { trainingRecipe, withTuningPlan } from '../scale-to-dataset.ts';
 import { policyOf, tuningConstants, taskDefaults, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
 import { roundUp } from '../../../common/base/round-up.ts';
 
-/** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/explanations/security.md). */
+/** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/security.md). */
 export const minRowsPerHospital = 4;
 /** At least two hospitals take part in each step. */
 export const minBatch = 2 * minRowsPerHospital;

@@ -1,6 +1,6 @@
 // Replaces a summary that loops, or that its input does not support, by the best of several drafts. The best agrees most with the others
 // (minimum Bayes risk decoding; Eikema and Aziz 2020) and has few marks. The constants were chosen on held-out conversations
-// (docs/reference/note-study.md). Seeds are fixed, so an input always gets the same response.
+// of MTS-Dialog. Seeds are fixed, so an input always gets the same response.
 
 import { meanOf } from '../../../common/base/sums.ts';
 import { rougeN } from '../evaluation/text-metrics.ts';

@@ -1,5 +1,6 @@
 // Adjusts the logits of a model that summarises. With plain greedy decoding, a small model falls into loops and drifts from its input
-// (Holtzman et al. 2020). The two strengths were chosen on held-out conversations (docs/reference/note-study.md).
+// (Holtzman et al. 2020). The two strengths were chosen on held-out conversations of MTS-Dialog.
+// Repeated phrases are not penalised, because a model then changes dates and ages in order to escape a loop.
 
 import { meanOf } from '../../../common/base/sums.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';

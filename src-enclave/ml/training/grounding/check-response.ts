@@ -1,5 +1,5 @@
 // Compares each statement of a generated response with its input, and marks what the input does not support
-// (docs/guides/checking-responses.md). Import this module only when it is needed, because name detection is slow to load.
+// (docs/generation.md#check-the-responses). Import this module only when it is needed, because name detection is slow to load.
 
 import type { CheckedResponse, Unsupported } from '../../../common/schemas/results/generation-metrics.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';

@@ -1,6 +1,6 @@
 // Initialises a linear head from a description of each label. A few positives cannot teach a head, least of all under DP-SGD, but a head
 // that already responds to "pleural effusion" finds them. Only the descriptions and fixed, made-up texts are read, never a patient's text,
-// so this uses none of the privacy budget. The result is an ordinary head (docs/reference/adapter-format.md).
+// so this uses none of the privacy budget. The result is an ordinary head (docs/output-formats.md).
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { dot } from '../../../common/base/sums.ts';

@@ -1,5 +1,5 @@
 // The model that descriptions give before any label is seen. A keyword that is not denied decides, and the head of described-head.ts ranks
-// the texts on either side of that decision. The figures were chosen on CodiEsp (docs/reference/accuracy.md).
+// the texts on either side of that decision. The figures were chosen on CodiEsp (docs/accuracy.md).
 
 import type { MentionStatus } from '../../../common/notes/mention-status.ts';
 import type { Recipe } from '../../../common/schemas/recipe.ts';

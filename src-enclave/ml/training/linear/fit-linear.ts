@@ -1,6 +1,6 @@
 // The linear stage of a classifier. It fits linear models on the encoder's vectors (the head), on words and on character n-grams (both with
 // naive Bayes weighting), then blends and calibrates them. It sees only totals over rows, so `train`, a simulation and a study get the same
-// model from the same rows, unless hospitals have intercepts (docs/explanations/recipe.md).
+// model from the same rows, unless hospitals have intercepts (docs/methods.md#the-recipe).
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';

@@ -29,7 +29,7 @@ export const datasetExamples: Examples = [
 export const recordExamples: Examples = [
   [
     'record add --from study.json',
-    'add a project, ethics approval, data-use agreement or permission (see docs/guides/datasets.md)',
+    'add a project, ethics approval, data-use agreement or permission (see docs/import.md)',
   ],
   ['record list'],
   ['record show letters-v1-pilot'],

@@ -32,7 +32,7 @@ export async function hospitalEvidence(
   if (name !== 'tpm' && name !== 'tsm')
     throw new Failure(
       'machine-refused',
-      'This study requires each hospital’s machine to pass attestation. Join from Cloister’s measured image with --evidence tpm or tsm (see docs/guides/server.md). No data was read or sent.',
+      'This study requires each hospital’s machine to pass attestation. Join from Cloister’s measured image with --evidence tpm or tsm (see docs/server.md). No data was read or sent.',
     );
   const { openProvider } = await import('../../../federation/server/evidence/open-provider.ts');
   const provider = await openProvider(name, providerOptionsOf(given));

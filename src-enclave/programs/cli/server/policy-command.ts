@@ -57,7 +57,7 @@ async function readRules(path: string | null): Promise<PolicyBody['accept']> {
     const faults = error.issues.map((issue) => [...issue.path, issue.message].join(' '));
     throw new Failure(
       'option-invalid',
-      `${path}: ${faults.join('; ')}. See docs/explanations/attestation.md for the supported rules.`,
+      `${path}: ${faults.join('; ')}. See docs/security.md#attestation for the supported rules.`,
     );
   }
   if ([data.measurement, data.akPublicSha256, ...imagePcrs.map((index) => data.pcrs?.[index])].some(Boolean))

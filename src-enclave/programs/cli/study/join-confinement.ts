@@ -1,4 +1,4 @@
-// Confines `cloister join` before it starts the hospital's process. docs/explanations/security.md says what this relay can still do.
+// Confines `cloister join` before it starts the hospital's process. docs/security.md says what this relay can still do.
 
 import { dirname, join } from 'node:path';
 import { dataFolders } from '../../../common/base/data-root.ts';

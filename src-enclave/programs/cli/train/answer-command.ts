@@ -1,6 +1,6 @@
 // Implements `cloister answer`, which keeps an adapter loaded so that another program can request predictions. Each line of standard input
 // is a JSON list of texts, and gets one line of output with a prediction for each text. The package's `loadAdapter` is its client
-// (docs/reference/api.md). With a text as its argument, it predicts only that.
+// (docs/api.md). With a text as its argument, it predicts only that.
 
 import { answerSchema } from '../../../common/options/run-options.ts';
 import { z } from 'zod';

@@ -1,4 +1,4 @@
-// Builds the attestation policy that accepts the measurements of given images (docs/explanations/attestation.md).
+// Builds the attestation policy that accepts the measurements of given images (docs/security.md#attestation).
 
 import type { PolicyBody } from '../../../security/attestation/policy-file.ts';
 import type { Release } from '../../../common/base/release.ts';

@@ -56,7 +56,7 @@ function fixesOf({ provider, outcome: { kind } }: GpuTest): readonly string[] {
   if (kind === 'absent') return [];
   if (provider !== 'cuda') return kind === 'correct' ? [] : ['To use this GPU, please update its driver.'];
   return [
-    ...(kind === 'correct' ? [] : ['To use CUDA, please follow "Setting up CUDA" in docs/reference/engines.md.']),
+    ...(kind === 'correct' ? [] : ['To use CUDA, please follow "Setting up CUDA" in docs/hardware.md.']),
     ...(mayConfigureKernel()
       ? ['Please run Cloister as an ordinary user: as root, cloister join cannot use CUDA.']
       : []),

@@ -39,7 +39,9 @@ const texts = [
 /** The number of random directions onto which the model's representation of a text is projected. */
 const directions = 64;
 
-/** Returns the int8 quantisation error of the model's outputs, relative to their spread across texts (see docs/reference/engines.md for examples). */
+/**
+ * Returns the int8 quantisation error of the model's outputs, relative to their spread across texts (see docs/hardware.md for examples).
+ */
 export async function quantisationError(checkpoint: Checkpoint, threads: number): Promise<number> {
   const { config, weights } = checkpoint;
   const pooling = isEncoder(config) ? 'mean' : 'last';

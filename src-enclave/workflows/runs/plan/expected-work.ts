@@ -45,7 +45,7 @@ export const stepCost = 2.5;
 const fitCost = 0.3;
 /** The assumed cost of generating one test response token by token, in forward passes over its row. */
 export const responseCost = 4;
-/** How many times longer a shielded step takes than a plain one (docs/reference/benchmarks.md). */
+/** How many times longer a shielded step takes than a plain one (docs/speed.md). */
 export const shieldedFactor = 5;
 const exactWork = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 

@@ -1,5 +1,5 @@
-// Estimates the memory and the temporary disk space that a site's rows take in training (docs/reference/limits.md), and refuses too many rows before
-// the model reads any of them.
+// Estimates the memory and the temporary disk space that a site's rows take in training (docs/limits.md#sizes), and refuses too many rows
+// before the model reads any of them.
 
 import { statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

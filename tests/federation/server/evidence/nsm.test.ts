@@ -123,7 +123,7 @@ describe('the helper for /dev/nsm', () => {
     chmodSync(plain, 0o644);
     for (const nsmHelper of [null, '/nowhere/helper', temporaryFolder(), 'sh', ...(hasFileModes ? [plain] : [])])
       await expect(nsmProvider({ nsmHelper })).rejects.toEqual(
-        refusal('option-invalid', /--nsm-helper .*docs\/reference\/evidence-providers\.md/),
+        refusal('option-invalid', /--nsm-helper .*docs\/server\.md/),
       );
   });
 

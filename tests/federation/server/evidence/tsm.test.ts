@@ -214,7 +214,7 @@ describe('at start-up', () => {
     ['a user without the right to write is told', entriesOf({ inblob: null })],
   ])('%s', async (_, entries) => {
     await expect(makeWith(entries, someReportData)).rejects.toEqual(
-      refusal('option-invalid', /Cannot request an attestation report .*evidence-providers\.md/),
+      refusal('option-invalid', /Cannot request an attestation report .*docs\/server\.md/),
     );
   });
 

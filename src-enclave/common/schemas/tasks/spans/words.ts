@@ -1,5 +1,5 @@
 // Splits a text into words as BERT's basic tokenizer does: runs of letters and digits, with every other symbol and every Chinese or
-// Japanese character as a word of its own. Spans start and end at word boundaries. docs/reference/adapter-format.md has the same rule in Python.
+// Japanese character as a word of its own. Spans start and end at word boundaries. assets/export/classify.py has the same rule in Python.
 
 /** A range of a text in UTF-16 code units. `end` is exclusive. */
 export type TextRange = { readonly start: number; readonly end: number };

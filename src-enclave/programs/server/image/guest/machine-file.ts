@@ -75,7 +75,7 @@ export function readMachineFile(bytes: Uint8Array): Machine {
     const faults = error.issues.map(({ path, message }) => [...path, message].join(' '));
     throw new Failure(
       'option-invalid',
-      `${machineFileName}: ${faults.join('; ')}. See docs/guides/server.md for the file’s format.`,
+      `${machineFileName}: ${faults.join('; ')}. See docs/server.md for the file’s format.`,
     );
   }
   if (machine.evidence === 'tsm' && machine.stateDisk !== undefined)

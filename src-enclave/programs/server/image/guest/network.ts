@@ -55,7 +55,7 @@ async function chooseCard(mac: string | undefined, say: Say): Promise<string> {
     if (cards.length === 0)
       throw new Failure(
         'option-invalid',
-        `This machine has no supported network card${mac === undefined ? '' : ` with the MAC address ${mac}`}. See docs/guides/server-platforms.md for the supported cards.`,
+        `This machine has no supported network card${mac === undefined ? '' : ` with the MAC address ${mac}`}. See docs/server.md#import-the-disks-on-your-platform for the supported cards.`,
       );
     say('Waiting for a network link. Check the cable or the virtual switch.');
   }
