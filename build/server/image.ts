@@ -1,5 +1,7 @@
 // npm run image: builds the bootable image (docs/server.md) and says what it will measure as. It runs nothing of what it packs, and
 // needs neither root nor a container. The same sources, lock file and Debian packages give the same bits.
+// It writes the boot disk cloister.img, its unified kernel image cloister.efi, that file's parts for SEV-SNP (vmlinuz, initrd and
+// cmdline), and the measurements in image.json.
 
 import { execFileSync } from 'node:child_process';
 import {
