@@ -10,6 +10,7 @@ import type { ErasureRequest } from '../../../src-enclave/common/schemas/dataset
 import { missedIdentifierId } from '../../../src-enclave/common/schemas/datasets/text-sample.ts';
 import { formSchema } from '../../../src-enclave/common/schemas/tasks/fields/form.ts';
 import { commitChange } from '../../../src-enclave/data/registry/consent/commit-change.ts';
+import { lookUpPatient } from '../../../src-enclave/data/registry/consent/look-up.ts';
 import { eraseLetters } from '../../../src-enclave/data/registry/erasure/erase-letters.ts';
 import { findLetter } from '../../../src-enclave/data/registry/erasure/find-letter.ts';
 import { planErasure } from '../../../src-enclave/data/registry/erasure/plan-erasure.ts';
@@ -127,6 +128,7 @@ it('erases a patient only after a withdrawal, and logs that without naming them'
   await site.withdraw('P-7');
   expect(await stored(site)).toContain('harpist');
   expect(await erase(site, withdrawn)).toMatchObject({ erased: [{ rows: 1 }], signed: null });
+  expect((await lookUpPatient(site.data, 'P-7')).datasets).toMatchObject([{ status: 'refused', rowsStored: 0 }]);
   expect(await site.add(first())).toMatchObject({ added: 0 });
   await expect(site.add(letterFile([harpist({ patient: 'P-8', note_id: 'other' })]))).rejects.toThrow('withdr');
   expect(await stored(site)).not.toContain('harpist');

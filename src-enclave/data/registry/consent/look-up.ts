@@ -58,7 +58,7 @@ export async function lookUpPatient(data: Stores, id: string): Promise<PatientLo
       title: card.title,
       idKind: register.idKindOf(dataset),
       status: status === 'not-recorded' && rows.length === 0 ? 'unknown' : status,
-      rowsStored: rows.length,
+      rowsStored: rows.filter((row) => !marks[row]?.isErased).length,
       rowsInUse: rows.filter((row) => !excluded.has(row)).length,
       runs: notUndone.map(({ run, study, models, buildsOn, isOnlyLogged }) => ({
         run,
