@@ -3,18 +3,18 @@
 // Usage: node tests/bench/note-large.ts DATA_FOLDER MODEL_FOLDER OUT train|score
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
+import { writtenMetrics } from '../../src-enclave/ml/training/evaluation/generation-metrics.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { noteConversations, writeConversations } from './note-conversations.ts';
 
 const [data = '', model = '', out = '', asked = 'train'] = process.argv.slice(2);
 
-function cloister(folder: string, command: string): void {
-  const common = ['--model', resolve(model), ...'--task chat --keep-identifiers --data rows.jsonl'.split(' ')];
-  execFileSync(process.execPath, [builtProgram('cloister'), ...command.split(' '), ...common], {
-    cwd: folder,
+function cloister(command: string): void {
+  execFileSync(process.execPath, [builtProgram('cloister'), ...command.split(' '), '--model', resolve(model)], {
+    cwd: out,
     stdio: 'inherit',
   });
 }
@@ -31,14 +31,25 @@ function train(): void {
   });
   writeFileSync(join(out, 'split.json'), JSON.stringify(split));
   const study = '--method split --hospitals 3 --partition iid --no-local --rounds 1';
-  cloister(out, `simulate ${study} --split split.json --answers 0 --out run`);
+  cloister(
+    `simulate ${study} --task chat --keep-identifiers --data rows.jsonl --split split.json --answers 0 --out run`,
+  );
 }
 
+/** It uses `predict`, because `evaluate` would also compute the perplexity. */
 function score(): void {
-  const folder = join(out, 'scored');
-  mkdirSync(folder);
-  writeConversations(folder, { train: [], val: [], test: noteConversations(data, 'TestSet-2', Infinity) });
-  cloister(folder, 'evaluate --adapter ../run/adapter --part all --answers 200 --show 200');
+  const rows = noteConversations(data, 'TestSet-2', Infinity);
+  const prompts = rows.map((messages) => JSON.stringify({ messages: messages.slice(0, -1) }));
+  writeFileSync(join(out, 'prompts.jsonl'), prompts.join('\n'));
+  cloister('predict --adapter run --data prompts.jsonl --text conversation --out responses.jsonl');
+  const lines = readFileSync(join(out, 'responses.jsonl'), 'utf8').trimEnd().split('\n');
+  const answered = rows.map(([, input, wanted], at) => ({
+    input: input?.content ?? '',
+    wanted: wanted?.content ?? '',
+    written: z.object({ answer: z.string() }).parse(JSON.parse(lines[at] ?? '')).answer,
+  }));
+  const { rouge1, rouge1Interval, rouge2, rougeL } = writtenMetrics(answered, null);
+  process.stdout.write(`${JSON.stringify({ rouge1, rouge1Interval, rouge2, rougeL })}\n`);
 }
 
 if (z.enum(['train', 'score']).parse(asked) === 'train') train();
