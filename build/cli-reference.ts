@@ -86,9 +86,9 @@ const flagTables = (flags: readonly Listed[]): string[] =>
   ]);
 
 function flagBlocks(text: CommandText): string[] {
-  const { shared = [], own = [] } = Object.groupBy(flagsOf(text), (flag) =>
-    sharedFlags.has(wordingOf(flag)) ? 'shared' : 'own',
-  );
+  const flags = flagsOf(text);
+  const shared = flags.filter((flag) => sharedFlags.has(wordingOf(flag)));
+  const own = flags.filter((flag) => !shared.includes(flag));
   const names = shared.map(({ name }) => code(name)).join(', ');
   return [...flagTables(own), ...(names === '' ? [] : [`[Shared flags](#shared-flags): ${names}.`])];
 }

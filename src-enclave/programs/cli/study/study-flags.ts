@@ -58,7 +58,11 @@ export const serveFlags: readonly FlagGroup[] = [
     'Server:',
     studyFlag,
     policyFlag,
-    ['--listen <host:port>', 'address to listen on, or the path of a Unix socket'],
+    [
+      '--listen <host:port>',
+      'address to listen on, or the path of a Unix socket',
+      'with a server file, the port of its URL, on all interfaces unless that URL is a loopback address',
+    ],
     ['--state <dir>', 'folder for state that persists across restarts; created if missing'],
     ['--evidence <provider>', 'source of attestation evidence: tsm (SEV-SNP, TDX), tpm, nsm (AWS Nitro) or simulated'],
     collateralFlag,
