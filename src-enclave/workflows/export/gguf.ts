@@ -167,6 +167,7 @@ export function mergedGguf(job: ExportJob): Exported {
   });
   const template = trainedTemplate(trained);
   const own = Object.entries({ ...sizeKeys(config, architecture), ...positions.keys });
+  const penalty = penaltyOf(job);
   const keys = {
     'general.architecture': architecture,
     'general.type': 'model',
@@ -176,7 +177,7 @@ export function mergedGguf(job: ExportJob): Exported {
     'general.quantization_version': 2,
     // llama.cpp samples with these unless a flag or a request sets others (`common_init_sampler_from_model` in common/common.cpp).
     'general.sampling.temp': { float: 0 },
-    'general.sampling.penalty_repeat': { float: penaltyOf(job) },
+    'general.sampling.penalty_repeat': { float: penalty },
     'general.sampling.penalty_last_n': repeatPenalty.tokens,
     ...Object.fromEntries(own.map(([key, value]) => [`${architecture}.${key}`, value])),
     ...vocabularyKeys(checkpoint, template),
@@ -188,7 +189,7 @@ export function mergedGguf(job: ExportJob): Exported {
     `FROM "./${model}"`,
     `TEMPLATE """${ollamaTemplate(template)}"""`,
     'PARAMETER temperature 0',
-    `PARAMETER repeat_penalty ${penaltyOf(job)}`,
+    `PARAMETER repeat_penalty ${penalty}`,
     `PARAMETER repeat_last_n ${repeatPenalty.tokens}`,
     `PARAMETER num_predict ${limit}`,
     `PARAMETER num_ctx ${Math.min(config.maxPositions, maxOllamaContext)}`,
@@ -203,7 +204,7 @@ export function mergedGguf(job: ExportJob): Exported {
       'The file includes the chat template that the model was trained with. To serve it locally with llama.cpp:',
       ...codeBlock(
         'sh',
-        `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0 --repeat-penalty ${penaltyOf(job)} --predict ${limit}`,
+        `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0 --repeat-penalty ${penalty} --predict ${limit}`,
       ),
       'To run it with Ollama:',
       ...codeBlock('sh', `ollama create my-model -f "${nameOf('Modelfile')}"`, 'ollama run my-model'),

@@ -10,6 +10,7 @@ import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
+import { keyOf } from '../../../ml/training/batching/known-windows.ts';
 import { evenlySpread } from '../../../ml/training/evaluation/evaluation.ts';
 import { regenerateResponses } from '../../../ml/training/generation/answers.ts';
 import { maxPromptTokens, type ProgressOptions, type Writer } from '../../../ml/training/generation/drafts.ts';
@@ -71,7 +72,6 @@ export async function responsesTo(
   known: KnownResponses['trained'],
   patience: ProgressOptions,
 ): Promise<readonly Answered[]> {
-  const keyOf = ({ ids }: EncodedText): string => Array.from(ids).join();
   const missing = texts.filter((text) => !known.has(keyOf(text)));
   for (const [at, row] of (await regenerateResponses(writer, missing, patience)).entries())
     known.set(keyOf(expectDefined(missing[at], 'text')), row);
