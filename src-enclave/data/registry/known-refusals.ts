@@ -27,8 +27,7 @@ export type KnownRefusals = z.infer<typeof knownRefusalsSchema>;
 export const storedRefusalsSchema = z.union([knownRefusalsSchema, z.literal('locked'), z.null()]);
 export type StoredRefusals = z.infer<typeof storedRefusalsSchema>;
 
-/** @param mayPrompt False if the user is not to be asked for a passphrase. */
-export type ReadRefusals = (mayPrompt?: boolean) => Promise<StoredRefusals>;
+export type ReadRefusals = () => Promise<StoredRefusals>;
 
 export async function knownRefusals(store: Pick<Stores, 'vault' | 'datasets'>): Promise<KnownRefusals | null> {
   const current = store.datasets.consent;

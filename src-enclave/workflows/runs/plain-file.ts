@@ -33,14 +33,12 @@ async function rowsInRegister(
   { idKind = null }: PatientChoices,
   { refusals }: FileControls,
 ): Promise<readonly number[]> {
-  const hasIds = screened.idColumns.length > 0;
-  const known = (await refusals?.(hasIds)) ?? null;
-  // A file with only texts and labels needs no passphrase.
-  if (known === null || (known === 'locked' && !hasIds)) return [];
+  const known = (await refusals?.()) ?? null;
+  if (known === null) return [];
   if (known === 'locked') throw failureFor('vault-locked', 'refusalsLocked', { name: basename(path) });
   const { withdrawnLetters, withdrawnRows } = await import('../../data/registry/withdrawn-rows.ts');
   const file = { ...screened, path, text, pair: pair ?? null, idKind };
-  return hasIds ? await withdrawnRows(file, known, Date.now()) : await withdrawnLetters(file, known);
+  return screened.idColumns.length > 0 ? await withdrawnRows(file, known, Date.now()) : await withdrawnLetters(file, known);
 }
 
 /** @throws Failure vault-locked, option-invalid if the user must answer a question first, and those of reading the file. */

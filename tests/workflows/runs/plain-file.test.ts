@@ -170,7 +170,7 @@ it('leaves out a withdrawn patient who has the same letter, and moves no other r
   }
 });
 
-it('leaves out a withdrawn patient’s letter in a file without patient IDs, which needs no passphrase', async () => {
+it('leaves out a withdrawn patient’s letter in a file without patient IDs, and stops if the stored data is locked', async () => {
   const named = changed(40, (at) => ({
     note: at === 4 ? 'No acute findings.' : `Mr John Smith came on 3 May 2021 with a cough. ${letter(at)['note']}`,
   }));
@@ -181,7 +181,7 @@ it('leaves out a withdrawn patient’s letter in a file without patient IDs, whi
   const locked: OpenDatasets = Object.assign(async (request: AccessRequest) => await site.service.open(request), {
     refusals: async () => 'locked' as const,
   });
-  expect(rowsOf(await load(path, {}, locked))).toEqual(range(0, 40));
+  await expect(load(path, {}, locked)).rejects.toMatchObject({ code: 'vault-locked' });
 });
 
 it('asks for the kind of ID if only the IDs match', async () => {

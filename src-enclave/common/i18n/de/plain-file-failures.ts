@@ -12,7 +12,7 @@ export const plainFileFailures = {
   idsMatchRefusals:
     'Patienten-IDs in {{name}}, unter denen auf diesem Computer eine Ablehnung vermerkt ist: {{patients}}. Kein Text zeigt, ob es dieselben Patienten sind. Importieren Sie die Datei als Datensatz, und wählen Sie dort die Art der Patienten-ID.',
   refusalsLocked:
-    '{{name}} enthält Patienten-IDs, die mit den Ablehnungen auf diesem Computer abgeglichen werden müssen, aber die gespeicherten Daten sind gesperrt. Entsperren Sie sie, und versuchen Sie es erneut.',
+    '{{name}} muss mit den Ablehnungen auf diesem Computer abgeglichen werden, aber die gespeicherten Daten sind gesperrt. Entsperren Sie sie, und versuchen Sie es erneut.',
   allRefused:
     'Ohne die Patienten, die abgelehnt oder nicht eingewilligt haben, bleibt keine verwendbare Zeile von {{name}} übrig.',
   refusalsChanged:

@@ -18,9 +18,9 @@ export const plainFileFailures = {
   idsMatchRefusals_terminal:
     'Patient IDs in {{name}} under which somebody has refused on this computer: {{patients}}. No letter shows whether they are the same patients. If they are, leave them out with --id-kind and the kind of the file’s IDs: {{idKinds}}. If the file numbers its patients independently, pass --id-kind own.',
   refusalsLocked:
-    '{{name}} has patient IDs, which must be checked against the refusals on this computer, but the stored data is locked. Unlock it, and try again.',
+    '{{name}} must be checked against the refusals on this computer, but the stored data is locked. Unlock it, and try again.',
   refusalsLocked_terminal:
-    '{{name}} has patient IDs, which must be checked against the refusals on this computer, but the stored data is locked. Save its passphrase in a file, and pass --passphrase-file FILE or set CLOISTER_PASSPHRASE_FILE.',
+    '{{name}} must be checked against the refusals on this computer, but the stored data is locked. Save its passphrase in a file, and pass --passphrase-file FILE or set CLOISTER_PASSPHRASE_FILE.',
   allRefused: 'No usable row of {{name}} is left without the patients who have refused or have not consented.',
   refusalsChanged:
     'The run in {{path}} cannot resume, because other rows must now be left out for lack of consent than when it began. Start a new run.',

@@ -27,15 +27,15 @@ async function refusalsFor(asked: Invocation): Promise<ReadRefusals> {
     const { pathsIn, vaultFolder } = await import('../../../security/storage/vault-paths.ts');
     return await protectionOf(pathsIn(vaultFolder(context.dataRoot)).key);
   };
-  const read: ReadRefusals = async (mayPrompt = true) =>
+  const read: ReadRefusals = async () =>
     (await protection()) === null
       ? null
-      : await (await import('./stored-refusals.ts')).storedRefusals(asked, mayPrompt);
+      : await (await import('./stored-refusals.ts')).storedRefusals(asked);
   let refusals: Promise<StoredRefusals> | undefined;
   // A confined process cannot reach the keystore. A failure is kept for the run that needs the refusals.
   if ((given['data'] ?? given['resume']) !== undefined && (await protection().catch(() => null)) === 'keystore')
     await (refusals = read()).catch(() => null);
-  return async (mayPrompt) => await (refusals ??= read(mayPrompt));
+  return async () => await (refusals ??= read());
 }
 
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong, or whatever `work` throws. */

@@ -17,10 +17,10 @@ async function refusalsOrLocked(asked: Invocation, prompter: Prompter | null): P
 }
 
 /** The user is asked for a passphrase only if the stored data may hold a refusal. @throws Failure passphrase-wrong. */
-export async function storedRefusals(asked: Invocation, mayPrompt: boolean): Promise<StoredRefusals> {
+export async function storedRefusals(asked: Invocation): Promise<StoredRefusals> {
   const found = await refusalsOrLocked(asked, null);
   if (found !== 'locked') return found;
   if (!(await mayHoldRefusals(asked.context.dataRoot))) return null;
-  const prompter = mayPrompt ? terminalPrompter(asked) : null;
+  const prompter = terminalPrompter(asked);
   return prompter === null ? found : await refusalsOrLocked(asked, prompter);
 }
