@@ -17,6 +17,7 @@ import {
 import { LanguageSample } from '../identifiers/language-sample.ts';
 import { RecordIdCheck } from '../identifiers/record-id-check.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
+import { unredactableTexts } from '../identifiers/unredactable-texts.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { responseColumn } from '../readers/tables/chat-marks.ts';
 import { ownDetector } from '../identifiers/detectors/own-values.ts';
@@ -197,6 +198,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       : form
         ? readFilledForms(options.path, reading, controls, form, notes)
         : readRecords(options.path, reading, controls);
+  const unredactable = await unredactableTexts();
   async function* usableRows(): AsyncGenerator<UncheckedRow, void, void> {
     for await (const record of records) {
       const { fields, row, place } = record;
@@ -218,6 +220,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       else if (outcome === '' && !isToLabel && !form && !options.keepsUnlabelled) tally.withoutLabel++;
       else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
       else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
+      else if (unredactable.leavesOut(row, [first, pair, isGenerative(task.task) ? outcome : null]))
+        tally.addUnredactable(first);
       else {
         const { patientId, person, stored } = patientOf(personSecret, record, columns.person);
         const id = field(columns.id)?.trim() ?? '';
@@ -279,7 +283,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     await lines.add(JSON.stringify(staged));
   }
   return {
-    ...(await tally.facts(summary, [...notes, ...outcomes.notes])),
+    ...(await tally.facts(summary, [...notes, ...outcomes.notes, ...unredactable.notes()])),
     ...(idCheck && { recordIds: idCheck.result() }),
     ...(labelValues.length > 0 && { labelValues }),
     ...(form && { form: form.form }),
@@ -347,6 +351,12 @@ class ReadingTally {
     const step = Math.min(this.#lengths.length - 1, length >> 4);
     this.#lengths[step] = (this.#lengths[step] ?? 0) + 1;
     this.#longest = Math.max(this.#longest, length);
+  }
+
+  /** Such a text still counts towards the file's languages, so that a file with many of them is refused as a whole. */
+  addUnredactable(text: string): void {
+    this.outsideWindow++;
+    this.#languages.add(text);
   }
 
   #countLabel(label: string): void {

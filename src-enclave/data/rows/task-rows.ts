@@ -19,6 +19,7 @@ import { readRecords } from '../readers/read-records.ts';
 import { RowStore } from '../../security/storage/row-store.ts';
 import type { ReadControls, ReadOptions } from '../readers/source-types.ts';
 import { LanguageSample } from '../identifiers/language-sample.ts';
+import { unredactableTexts } from '../identifiers/unredactable-texts.ts';
 import { expectRedactable } from './plain/redactable.ts';
 import { PlausibilityCheck } from './plausibility.ts';
 import { RowReservoir } from './row-draw.ts';
@@ -65,7 +66,7 @@ export type RowOptions = {
   readonly masks?: MaskStyle | null;
   /** The decisions that replace that policy, for a model that was trained on an imported dataset. */
   readonly maskActions?: Masking['actions'];
-  /** True to refuse texts in a language that the identifier check does not cover. */
+  /** True to leave out texts in a language that the identifier check does not cover, and to refuse a file with many of them. */
   readonly checksLanguage?: boolean;
   /** False for a run that began before a row's own identifier columns were redacted from its texts. */
   readonly masksOwnIdentifiers?: boolean | undefined;
@@ -135,6 +136,7 @@ export async function readRows(
   const store = new RowStore<Unredacted>(['first', 'second', 'own', ...(hasAnswers ? (['outcome'] as const) : [])]);
   let [last, characters, isHeld] = [-1, 0, true];
   const languages = options.checksLanguage === true ? new LanguageSample() : null;
+  const unredactable = languages && (await unredactableTexts());
   let skipped = -1;
   const skips: ReadOptions['skips'] = (record, row) => {
     if (options.reading?.skips?.(record, row) !== true) return false;
@@ -156,6 +158,7 @@ export async function readRows(
     if (row >= (options.firstRows ?? Infinity)) break;
     last = row;
     if (first.trim() !== '') languages?.add([first, second ?? '', hasAnswers ? outcome : ''].join(' '));
+    if (unredactable?.leavesOut(row, [first, second, hasAnswers ? outcome : null])) continue;
     if (first.trim() !== '' && outcome.trim() !== '' && wanted?.has(row) !== false) check.add(raw);
     if (wanted !== null && !wanted.has(row)) dropped.outsideSplit++;
     else if (options.keepsIncomplete) draw.add(store.keep(raw));
@@ -206,7 +209,7 @@ export async function readRows(
         withoutAnswer: withoutLabel,
       }),
     );
-  notes.push(...findings);
+  notes.push(...findings, ...(unredactable?.notes() ?? []));
   const drawn = draw.rows;
   if (drawn.length < draw.seen) notes.push(noteOf('rows-drawn', { drawn: drawn.length, rows: draw.seen }));
   const readAgain = (watching: Watching = {}) => masked(rawsOf(options, columns, watching, []), watching);

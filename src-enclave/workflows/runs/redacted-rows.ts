@@ -9,6 +9,7 @@ import type { RedactOptions } from '../../common/options/run-options.ts';
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
 import { versionWithoutOwnIdentifiers } from '../../data/identifiers/identifier-class.ts';
 import { LanguageSample } from '../../data/identifiers/language-sample.ts';
+import { unredactableTexts } from '../../data/identifiers/unredactable-texts.ts';
 import { identifiersToRedact } from '../../data/readers/own-identifiers.ts';
 import { readRecords } from '../../data/readers/read-records.ts';
 import { EmptySource } from '../../data/readers/source-failure.ts';
@@ -57,6 +58,7 @@ async function* usableRows(
     listsIdentifiers,
     isVerbatim: redaction?.isVerbatim ?? false,
   };
+  const unredactable = redaction && (await unredactableTexts());
   let [read, withdrawnRows] = [0, 0];
   for await (const { fields, row, identifiers } of readRecords(path, readOptions, { ...controls, onFinish })) {
     const cell = (name: string | null): string | null =>
@@ -69,13 +71,14 @@ async function* usableRows(
       continue;
     }
     if (first.trim() !== '') languages.add(`${first} ${second ?? ''}`);
+    if (unredactable?.leavesOut(row, [first, second])) continue;
     const textColumns = [columns.found(text), pair === null ? null : columns.found(pair)];
     const own = listsIdentifiers ? identifiersToRedact(identifiers, textColumns, patient) : [];
     yield { row, id: rowId, texts: { first, second, outcome: '', own } };
   }
   if (read > 0) await columns.end();
   if (redaction !== null) await expectRedactable(languages, path);
-  notes.push(...leftOutNotes({ refused: refusedRows.size, withdrawn: withdrawnRows }));
+  notes.push(...leftOutNotes({ refused: refusedRows.size, withdrawn: withdrawnRows }), ...(unredactable?.notes() ?? []));
 }
 
 /**

@@ -203,12 +203,11 @@ export function withLabels(
 
 /** Returns the options for redacting a file. It is redacted unless the user declines, or its task is to find identifiers. */
 async function redactionOf(
-  { maskIdentifiers, keepIdentifiers, hasFileDefaults, maskStyle = 'words', maskActions, rows }: FileChoices,
+  { maskIdentifiers, keepIdentifiers, hasFileDefaults, maskStyle = 'words', maskActions }: FileChoices,
   file: DatasetOptions,
   controls: FileControls,
 ): Promise<Partial<DatasetOptions>> {
-  const checksLanguage = hasFileDefaults !== false && !Array.isArray(rows);
-  const redaction = { masks: maskStyle, maskActions, checksLanguage };
+  const redaction = { masks: maskStyle, maskActions, checksLanguage: hasFileDefaults !== false };
   if (maskIdentifiers === true) return redaction;
   if (keepIdentifiers === true || hasFileDefaults === false) return {};
   if (!hasOffsets(file.task)) return redaction;

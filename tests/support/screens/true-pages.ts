@@ -84,7 +84,7 @@ export function sentencesOfDataset(
     ),
     `${source.fileName}, ${count(source.rows)} rows read, ${source.rowErrors} unreadable`,
     `${kept} of ${columns.length}: letter_text (Input text), discharge_group (Label or response), hospital_no (Patient ID), and discharge_date (Date (year only))`,
-    `${leftOut.withoutText + leftOut.withoutLabel} with no text or label, ${leftOut.identifiers} with identifiers, ${leftOut.duplicates} duplicates, ${leftOut.outsideWindow} outside the year or length limits`,
+    `${leftOut.withoutText + leftOut.withoutLabel} with no text or label, ${leftOut.identifiers} with identifiers, ${leftOut.duplicates} duplicates, ${leftOut.outsideWindow} outside the year, length or language limits`,
     `${count(identifiers.findings)} identifiers found by version ${identifiers.version} of the check. ${sample?.read} redacted texts were reviewed. ${sample?.textsLeft} had missed identifiers, which were then redacted in ${sample?.maskedAgain} places.`,
     signatures.map(({ name, atMs }) => `${name}, ${moment(atMs)}`).join(' · '),
     bytes(card.contentBytes),

@@ -1,12 +1,15 @@
 // Tests that a plain file gets the care of an import: its patient column, its own refusals, this computer's register, and redaction.
 
 import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { redactSchema } from '../../../src-enclave/common/options/run-options.ts';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { splitSha256 } from '../../../src-enclave/data/rows/split.ts';
-import type { AccessRequest, OpenDatasets } from '../../../src-enclave/data/registry/dataset-access.ts';
+import { findDataset, type AccessRequest, type OpenDatasets } from '../../../src-enclave/data/registry/dataset-access.ts';
 import type { TaskDataset } from '../../../src-enclave/data/rows/task-data.ts';
 import { checkFile } from '../../../src-enclave/workflows/runs/check-file.ts';
+import { redactFile } from '../../../src-enclave/workflows/runs/redact-file.ts';
 import { openChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { write } from '../../data/readers/reading.ts';
 import { fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
@@ -236,6 +239,22 @@ it('refuses to redact a language that the identifier check does not cover', asyn
   await expect(load(polish, { task: 'pretraining', label: undefined })).rejects.toThrow('--keep-identifiers');
   await expect(load(polish)).rejects.toThrow('--keep-identifiers');
   expect(rowsOf(await load(polish, { keepIdentifiers: true }))).toHaveLength(20);
+});
+
+it('leaves out a single letter in such a language, in a run, a redaction and an import', async () => {
+  const note = 'Pacjent Bożydar Przybylak został przyjęty na oddział 3 października z powodu kaszlu oraz gorączki.';
+  const rows = changed(40, (at) => (at === 7 ? { note } : {}));
+  const leftOut = { code: 'rows-unredactable', args: { rows: 1, first: '8' } };
+  const dataset = await load(rows);
+  expect(rowsOf(dataset)).toEqual(range(0, 40).toSpliced(7, 1));
+  expect(dataset.notes).toMatchObject([leftOut]);
+  expect(rowsOf(await load(rows, { keepIdentifiers: true }))).toHaveLength(40);
+
+  const options = redactSchema.parse({ data: letterFile(rows), text: 'note', out: join(temporaryFolder(), 'out.csv') });
+  expect(await redactFile(options, {})).toMatchObject({ rows: 39, notes: [leftOut] });
+
+  const { data } = await growingDataset({ rows });
+  expect(findDataset(data, 'letters').leftOut.outsideWindow).toBe(1);
 });
 
 it('keeps the identifiers for an entity model only if its labels and its marked words both are identifiers', async () => {

@@ -80,7 +80,7 @@ export const additions = {
     unreadable: 'Zeilen, die weggelassen werden, weil sie nicht lesbar sind: {{rows}}.',
     withoutText: 'Zeilen, die weggelassen werden, weil sie keinen Text haben: {{rows}}.',
     outsideLimits:
-      'Zeilen, die weggelassen werden, weil sie außerhalb der Jahre oder der Länge des Imports liegen: {{rows}}.',
+      'Zeilen, die weggelassen werden, weil sie außerhalb der Jahre, der Länge oder der Sprachen des Imports liegen: {{rows}}.',
   },
 };
 

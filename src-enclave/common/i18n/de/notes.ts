@@ -281,6 +281,8 @@ export const notes = {
     'Ausgelassene Zeilen, für die die Datei eine Ablehnung, eine Sperre oder keine Einwilligung enthält: {{rows}}.',
   'rows-withdrawn':
     'Ausgelassene Zeilen von Patienten, deren Ablehnung oder Widerruf auf diesem Computer vermerkt ist: {{rows}}.',
+  'rows-unredactable':
+    'Ausgelassene Zeilen, deren Sprache die De-Identifizierung nicht unterstützt: {{rows}}. Die erste ist Zeile {{first}}.',
   'rows-drawn': '{{drawn}} von {{rows}} Zeilen wurden zufällig gezogen.',
   'notes-joined':
     'Die Texte jedes Patienten wurden zu einem Text zusammengefügt (Zeilen: {{rows}}, Patienten: {{patients}}). In den Ergebnissen ist eine Zeile ein Patient.',

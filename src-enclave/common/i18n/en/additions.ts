@@ -74,7 +74,7 @@ export const additions = {
     identifiers: 'Rows left out because they contain identifiers: {{rows}}.',
     unreadable: 'Rows left out because they cannot be read: {{rows}}.',
     withoutText: 'Rows left out because they have no text: {{rows}}.',
-    outsideLimits: 'Rows left out because they exceed the import’s years or length: {{rows}}.',
+    outsideLimits: 'Rows left out because they are outside the import’s years, length or languages: {{rows}}.',
   },
 } as const;
 

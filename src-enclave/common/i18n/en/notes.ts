@@ -256,6 +256,8 @@ export const notes = {
   'patients-recognised': 'The column “{{column}}” identifies the patients, so each patient’s rows stay together.',
   'rows-without-consent': 'Rows left out because the file records a refusal, a restriction or no consent: {{rows}}.',
   'rows-withdrawn': 'Rows left out because this computer has recorded their patients’ refusal or withdrawal: {{rows}}.',
+  'rows-unredactable':
+    'Rows left out because redaction does not support their language: {{rows}}, of which the first is row {{first}}.',
   'rows-drawn': '{{drawn}} of {{rows}} rows were sampled at random.',
   'notes-joined':
     'The notes of each patient were joined into one text (rows: {{rows}}, patients: {{patients}}). In the results, a row is a patient.',

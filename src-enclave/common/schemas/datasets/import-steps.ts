@@ -355,8 +355,8 @@ export function undecidedClasses({ answers, facts }: ImportState): readonly stri
 }
 
 /** The languages (ISO 639-1) whose formats, names and places the identifier check recognises. */
-const coveredLanguages: ReadonlySet<string> = new Set(['en', 'fr', 'de', 'es', 'zh']);
-export const isCoveredLanguage = (code: string): boolean => coveredLanguages.has(new Intl.Locale(code).language);
+export const coveredLanguages: readonly string[] = ['en', 'fr', 'de', 'es', 'zh'];
+export const isCoveredLanguage = (code: string): boolean => coveredLanguages.includes(new Intl.Locale(code).language);
 const maxUncoveredShare = 0.2;
 
 /** If too many texts are in languages that the check does not cover, returns the commonest of them with their total share. */

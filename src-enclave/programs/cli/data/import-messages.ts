@@ -91,7 +91,7 @@ export function describeReading({ facts }: ImportView): readonly string[] {
   const withoutConsent = reading.withoutConsent ? `${formatCount(reading.withoutConsent)} without consent, ` : '';
   const found = reading.identifiers.filter((entry) => entry.findings > 0);
   return [
-    `Read ${formatCount(reading.rows)} usable rows${reading.people === null ? '' : ` from ${formatCount(reading.people)} patients`}. Excluded: ${withoutConsent}${formatCount(reading.withoutText)} without text, ${formatCount(reading.withoutLabel)} without a label or response, ${formatCount(reading.outsideWindow)} outside the chosen limits, ${formatCount(reading.rowErrors)} unreadable.`,
+    `Read ${formatCount(reading.rows)} usable rows${reading.people === null ? '' : ` from ${formatCount(reading.people)} patients`}. Excluded: ${withoutConsent}${formatCount(reading.withoutText)} without text, ${formatCount(reading.withoutLabel)} without a label or response, ${formatCount(reading.outsideWindow)} outside the import’s limits, ${formatCount(reading.rowErrors)} unreadable.`,
     ...reading.firstRowErrors.slice(0, 20).map(({ file, line, message }) => `  ${file}, line ${line}: ${message}`),
     ...reading.notes.map(({ message }) => `note: ${message}`),
     `Detected ${formatCount(found.reduce((sum, entry) => sum + entry.findings, 0))} identifiers in ${formatCount(reading.textsWithFindings)} of ${formatCount(reading.rows)} texts. Detection can miss identifiers; see docs/import.md#check-the-identifiers for its recall by category.`,

@@ -83,7 +83,7 @@ export const data: Translation<typeof english> = {
     },
     leftOut: 'Beim Import ausgeschlossen',
     leftOutValue:
-      '{{empty}} ohne Text oder Label, {{identifiers}} mit Identifikatoren, {{duplicates}} Duplikate, {{outside}} außerhalb der Jahres- oder Längengrenzen',
+      '{{empty}} ohne Text oder Label, {{identifiers}} mit Identifikatoren, {{duplicates}} Duplikate, {{outside}} außerhalb der Jahres-, Längen- oder Sprachgrenzen',
     withdrawnValue_one: '{{people}} Patient, seit dem Widerruf von allen Läufen ausgeschlossen',
     withdrawnValue_other: '{{people}} Patienten, seit dem Widerruf von allen Läufen ausgeschlossen',
     check: 'Prüfung auf Identifikatoren',

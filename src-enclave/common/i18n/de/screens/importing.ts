@@ -329,7 +329,7 @@ export const importing: Translation<typeof english> = {
     repeatedValue: '{{rows}} doppelte Zeilen; je ein Exemplar bleibt',
     dropped: 'Ausgeschlossen',
     droppedValue:
-      '{{identifiers}} mit Identifikatoren, {{empty}} ohne Text oder Label, {{outside}} außerhalb der Jahres- oder Längengrenzen',
+      '{{identifiers}} mit Identifikatoren, {{empty}} ohne Text oder Label, {{outside}} außerhalb der Jahres-, Längen- oder Sprachgrenzen',
     unread: 'Nicht lesbar',
     unreadValue: '{{rows}} Zeilen; erster Fehler: {{first}}',
     cost: 'Geschätzter Trainingsaufwand',

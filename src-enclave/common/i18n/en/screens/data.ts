@@ -79,7 +79,7 @@ export const data = {
     },
     leftOut: 'Excluded at the import',
     leftOutValue:
-      '{{empty}} with no text or label, {{identifiers}} with identifiers, {{duplicates}} duplicates, {{outside}} outside the year or length limits',
+      '{{empty}} with no text or label, {{identifiers}} with identifiers, {{duplicates}} duplicates, {{outside}} outside the year, length or language limits',
     withdrawnValue_one: '{{people}} patient, excluded from all runs since withdrawal',
     withdrawnValue_other: '{{people}} patients, excluded from all runs since withdrawal',
     check: 'Identifier check',

@@ -316,7 +316,7 @@ export const importing = {
     repeatedValue: '{{rows}} duplicate rows; one copy of each is kept',
     dropped: 'Excluded',
     droppedValue:
-      '{{identifiers}} with identifiers, {{empty}} with no text or label, {{outside}} outside the year or length limits',
+      '{{identifiers}} with identifiers, {{empty}} with no text or label, {{outside}} outside the year, length or language limits',
     unread: 'Unreadable',
     unreadValue: '{{rows}} rows; first error: {{first}}',
     cost: 'Training estimate',
