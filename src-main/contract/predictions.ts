@@ -2,9 +2,11 @@
 
 import { z } from 'zod';
 import { invoke, notify } from '../../src-enclave/common/ipc/contract.ts';
+import { fileQuestionSchema } from '../../src-enclave/common/schemas/datasets/file-questions.ts';
 import {
   fileColumnsSchema,
   predictedSchema,
+  predictionAnswersSchema,
   predictionProgressSchema,
   predictionRequestSchema,
   restRequestSchema,
@@ -22,6 +24,8 @@ const predictionStateSchema = z.object({
   /** Null while the file is still being scanned, before predictions begin. */
   progress: predictionProgressSchema.nullable(),
   failure: failureSchema.nullable(),
+  /** What the user must answer before a stopped file is predicted. */
+  question: fileQuestionSchema.optional(),
   result: predictedSchema.nullable(),
 });
 export type PredictionState = z.infer<typeof predictionStateSchema>;
@@ -37,8 +41,8 @@ export const predictionCalls = {
   predict: invoke(ofFile.extend({ request: predictionRequestSchema }), z.boolean()),
   /** Starts filling the table of the model's dataset with predictions. */
   predictRest: invoke(restRequestSchema, z.void()),
-  /** Resumes the last file after it was stopped, whether by `stopTrying` or by a failure. */
-  predictOn: invoke(z.void(), z.void()),
+  /** Resumes the last file after it was stopped, whether by `stopTrying`, by a failure or by a question. */
+  predictOn: invoke(predictionAnswersSchema, z.void()),
   /** Returns the state of the most recent file, or null if there has been none. */
   prediction: invoke(z.void(), predictionStateSchema.nullable()),
   predictionChanged: notify(predictionStateSchema),

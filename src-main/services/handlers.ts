@@ -259,7 +259,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         return folder !== null;
       },
       predictRest: (asked) => predictions.start(asked),
-      predictOn: () => predictions.proceed(),
+      predictOn: (answers) => predictions.proceed(answers),
       prediction: () => predictions.state,
     },
     studies: {

@@ -5,6 +5,7 @@ import { rm } from 'node:fs/promises';
 import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import type { Client } from '../../src-enclave/common/ipc/contract.ts';
 import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
+import type { FileQuestion } from '../../src-enclave/common/schemas/datasets/file-questions.ts';
 import type {
   PredictionProgress,
   PredictionRequest,
@@ -26,6 +27,16 @@ type PredictionsOptions = {
   readonly describe: (error: unknown) => FailureRecord;
   readonly onChanged: (state: PredictionState) => void;
 };
+
+/** Ends an attempt without using up the file's ticket. */
+class Unanswered extends Error {
+  readonly question: FileQuestion;
+
+  constructor(question: FileQuestion) {
+    super('a question about the file is open');
+    this.question = question;
+  }
+}
 
 export class Predictions {
   readonly #options: PredictionsOptions;
@@ -55,10 +66,17 @@ export class Predictions {
 
   /**
    * Resumes the file that was stopped or failed.
+   * @param answers They are added to those that the user has already given.
    * @throws The same errors as `start`.
    */
-  proceed(): void {
-    if (this.#order !== null) this.start(this.#order);
+  proceed(answers: PredictionRequest['answers']): void {
+    const order = this.#order;
+    if (order === null) return;
+    this.#order =
+      'ticket' in order
+        ? { ...order, request: { ...order.request, answers: { ...order.request.answers, ...answers } } }
+        : order;
+    this.start(this.#order);
   }
 
   onProgress(progress: PredictionProgress): void {
@@ -74,6 +92,7 @@ export class Predictions {
     const { ticket, ...asked } = order;
     return await tickets.use(ticket, async ({ path, isOwned }) => {
       const answered = await models.predict({ ...asked, path });
+      if ('question' in answered) throw new Unanswered(answered.question);
       // An uploaded copy is no longer needed.
       if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
       const saved: Saved = deliver(order.folder, answered.saved, () => this.#endDownload(saved));
@@ -93,6 +112,7 @@ export class Predictions {
       this.#order = null;
       this.#change({ state: 'done', result });
     } catch (error) {
+      if (error instanceof Unanswered) return this.#change({ state: 'stopped', question: error.question });
       const failure = this.#options.describe(error);
       this.#change(failure.code === 'cancelled' ? { state: 'stopped' } : { state: 'failed', failure });
     }

@@ -56,6 +56,14 @@ it('applies the refusals of a file in train, simulate, evaluate and predict', as
     notes: [{ code: 'rows-without-consent' }],
   });
   expect(readFileSync(join(folder, 'new.csv'), 'utf8')).not.toMatch(/,00[04][0-5],/);
+
+  // Only its own column shows that this word is a name.
+  const named = letterFile(
+    ['tavrock', 'marbry'].map((surname) => ({ surname, note: `The cough of ${surname} is better.` })),
+  );
+  const words = ['predict', '--adapter', 'run', '--text', 'note', '--data', named, '--out', 'named.csv'];
+  await cliHere(words, folder, join(folder, 'store'));
+  expect(readFileSync(join(folder, 'named.csv'), 'utf8').match(/The cough of \[NAME\]/g)).toHaveLength(2);
 });
 
 it('resumes a run of release 0.5.0 with its split by row', async () => {
@@ -72,7 +80,7 @@ it('resumes a run of release 0.5.0 with its split by row', async () => {
 
 it('checks the register while another program has it open, and stops if it is locked', async () => {
   const path = letterFile(letters(0, 80));
-  const { folder, run } = await withFile(path);
+  const { folder, wordsOf, run } = await withFile(path);
   const data = await openStewardData(join(folder, 'store'));
   onTestFinished(() => data.close());
   const answers = questionAnswers({
@@ -94,6 +102,13 @@ it('checks the register while another program has it open, and stops if it is lo
   }
   const evaluated = await run('evaluate --task classification --label ward --adapter before', ...unlock);
   expect([kindsSaying(evaluated, /withdrawal: 2/), kindsSaying(evaluated, /split/)]).toEqual([['status'], []]);
+  const predict = async (...more: string[]) => {
+    const words = [...wordsOf('predict --adapter after --id patient --out new.csv'), ...more];
+    return JSON.parse((await cliHere(words, folder, join(folder, 'store'))).lines.at(-1) ?? '') as unknown;
+  };
+  expect(await predict()).toMatchObject({ code: 'vault-locked' });
+  expect(await predict(...unlock)).toMatchObject({ rows: 78, notes: [{ code: 'rows-withdrawn', args: { rows: 2 } }] });
+  expect(readFileSync(join(folder, 'new.csv'), 'utf8')).not.toContain(',003,');
   const resumed = await runHere(['train', '--resume', 'before', ...unlock], folder);
   expect(resumed.error).toMatchObject({ code: 'people-withdrawn' });
 });

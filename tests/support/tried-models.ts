@@ -110,6 +110,8 @@ function prediction(id: string, state: PredictionState['state']): PredictionStat
   };
 }
 
+const question: PredictionState['question'] = { kind: 'id-kind', idKinds: ['hospital'] };
+
 export const tryScenarios = <State>(id: string, empty: () => State, withRun: () => State) => [
   { name: 'try', place: `#/try/${id}`, state: withRun },
   { name: 'try-none', place: '#/try', state: empty },
@@ -118,4 +120,9 @@ export const tryScenarios = <State>(id: string, empty: () => State, withRun: () 
     place: `#/try/${id}`,
     state: () => ({ ...withRun(), prediction: prediction(id, state) }),
   })),
+  {
+    name: 'try-file-question',
+    place: `#/try/${id}`,
+    state: () => ({ ...withRun(), prediction: { ...prediction(id, 'stopped'), progress: null, question } }),
+  },
 ];

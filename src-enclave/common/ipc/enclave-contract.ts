@@ -3,6 +3,7 @@
 // returns a path.
 
 import { z } from 'zod';
+import { fileQuestionSchema } from '../schemas/datasets/file-questions.ts';
 import { loggedDisclosureSchema } from '../schemas/study/disclosures.ts';
 import {
   checkLineSchema,
@@ -136,8 +137,11 @@ export const enclaveContract = {
     ...tryingCalls,
     ...formReviewCalls,
     fileColumns: invoke(triedModelSchema.extend({ path, reading: testRunReadingSchema }), fileColumnsSchema),
-    /** Writes a table of predictions into `folder`, or resumes a table that the same call left unfinished there. */
-    predict: invoke(triedModelSchema.extend({ path, folder: path, request: predictionRequestSchema }), predictedSchema),
+    /** Writes a table of predictions into `folder`, or resumes a table that the same call left unfinished there. It may return a question about the file instead. */
+    predict: invoke(
+      triedModelSchema.extend({ path, folder: path, request: predictionRequestSchema }),
+      predictedSchema.or(z.object({ question: fileQuestionSchema })),
+    ),
     predictRest: invoke(restRequestSchema, z.void()),
     predicting: notify(predictionProgressSchema),
     job: notify(jobSchema),

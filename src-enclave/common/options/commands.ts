@@ -75,6 +75,10 @@ const described = {
   schema: text('<file>', 'form that a generative --model fills from the field descriptions alone, without an adapter'),
 };
 
+const patientColumn = text('<column>', 'column with the patient ID, which is redacted from the texts', {
+  otherwise: 'recognised by its name',
+});
+
 export const commandOptions = {
   simulate: {
     'Preset:': {
@@ -216,7 +220,9 @@ export const commandOptions = {
         otherwise: 'as in training',
       }),
       keepIdentifiers: toggle('do not redact identifiers, although the adapter was trained with redaction'),
+      person: patientColumn,
       ...consentOptions,
+      idKind: dataOptions.idKind,
     },
     'Output:': {
       out: text('<file>', 'output file for the predictions: CSV, an Excel workbook (.xlsx) or JSON Lines (.jsonl)', {
@@ -256,9 +262,7 @@ export const commandOptions = {
       text: { ...dataOptions.text, isNeeded: true },
       id: text('<column>', 'ID column to show and to copy into the output, unredacted'),
       join: text('<column>', 'column with the file names, in the table of a folder of letters'),
-      person: text('<column>', 'column with the patient ID, which is redacted from the texts', {
-        otherwise: 'recognised by its name',
-      }),
+      person: patientColumn,
       ...consentOptions,
       idKind: dataOptions.idKind,
       keepIdentifiers: toggle('do not redact the texts, so that passages can show identifiers'),
@@ -283,9 +287,7 @@ export const commandOptions = {
       pair: text('<column>', 'column with a second text, which is redacted too'),
       id: text('<column>', 'ID column to copy into the output, unredacted'),
       join: text('<column>', 'column with the file names, in the table of a folder of letters'),
-      person: text('<column>', 'column with the patient ID, which is redacted from the texts', {
-        otherwise: 'recognised by its name',
-      }),
+      person: patientColumn,
       ...consentOptions,
       idKind: dataOptions.idKind,
     },

@@ -11,6 +11,10 @@ export const versionRedactingDescriptions = '3.3.0';
 /** The version that did not search a text for the values of its row's identifier columns, and redacted words of speech. */
 export const versionWithoutOwnIdentifiers = '3.1.0';
 
+/** True if a model's training texts were searched for the values of their rows' identifier columns. */
+export const redactsOwnIdentifiers = (masking?: { readonly version?: string | undefined } | null): boolean =>
+  Boolean(masking) && masking?.version !== versionWithoutOwnIdentifiers;
+
 export const identifierClasses = [
   'name',
   'place',

@@ -86,7 +86,7 @@ export const studyFlags = groupsOf(commandOptions.study).toSpliced(
 export const evaluateFlags = groupsOf(commandOptions.evaluate);
 export const generateFlags = groupsOf(commandOptions.generate).toSpliced(-1, 0, sealedModelGroup);
 export const answerFlags = groupsOf(commandOptions.answer).toSpliced(-1, 0, sealedModelGroup);
-export const predictFlags = groupsOf(commandOptions.predict).toSpliced(-1, 0, sealedModelGroup);
+export const predictFlags = groupsOf(commandOptions.predict).toSpliced(-1, 0, ['Withdrawal check:', passphraseFlag]);
 export const findFlags = groupsOf(commandOptions.find).toSpliced(-1, 0, ['Withdrawal check:', passphraseFlag]);
 export const redactFlags = groupsOf(commandOptions.redact).toSpliced(-1, 0, ['Withdrawal check:', passphraseFlag]);
 

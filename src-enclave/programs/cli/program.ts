@@ -247,7 +247,7 @@ const commands: readonly TopCommand[] = [
     flags: predictFlags,
     commonFlags: commonFlags.predict,
     examples: predictExamples,
-    run: usingModel(async (asked) => await (await import('./train/predict-command.ts')).runPredict(asked)),
+    run: async (asked) => await (await import('./train/predict-command.ts')).runPredict(asked),
   },
   {
     name: 'answer',

@@ -38,7 +38,9 @@ async function rowsInRegister(
   if (known === 'locked') throw failureFor('vault-locked', 'refusalsLocked', { name: basename(path) });
   const { withdrawnLetters, withdrawnRows } = await import('../../data/registry/withdrawn-rows.ts');
   const file = { ...screened, path, text, pair: pair ?? null, idKind };
-  return screened.idColumns.length > 0 ? await withdrawnRows(file, known, Date.now()) : await withdrawnLetters(file, known);
+  return screened.idColumns.length > 0
+    ? await withdrawnRows(file, known, Date.now())
+    : await withdrawnLetters(file, known);
 }
 
 /** @throws Failure vault-locked, option-invalid if the user must answer a question first, and those of reading the file. */

@@ -7,7 +7,7 @@ import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import type { DataNote } from '../../common/i18n/note-messages.ts';
 import type { RedactOptions } from '../../common/options/run-options.ts';
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
-import { versionWithoutOwnIdentifiers } from '../../data/identifiers/identifier-class.ts';
+import { redactsOwnIdentifiers } from '../../data/identifiers/identifier-class.ts';
 import { LanguageSample } from '../../data/identifiers/language-sample.ts';
 import { unredactableTexts } from '../../data/identifiers/unredactable-texts.ts';
 import { identifiersToRedact } from '../../data/readers/own-identifiers.ts';
@@ -50,7 +50,7 @@ async function* usableRows(
     new Set(withdrawn),
   ];
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
-  const listsIdentifiers = redaction !== null && redaction.masking.version !== versionWithoutOwnIdentifiers;
+  const listsIdentifiers = redactsOwnIdentifiers(redaction?.masking);
   const readOptions = {
     ...reading,
     named,
@@ -78,7 +78,10 @@ async function* usableRows(
   }
   if (read > 0) await columns.end();
   if (redaction !== null) await expectRedactable(languages, path);
-  notes.push(...leftOutNotes({ refused: refusedRows.size, withdrawn: withdrawnRows }), ...(unredactable?.notes() ?? []));
+  notes.push(
+    ...leftOutNotes({ refused: refusedRows.size, withdrawn: withdrawnRows }),
+    ...(unredactable?.notes() ?? []),
+  );
 }
 
 /**

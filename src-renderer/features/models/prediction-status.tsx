@@ -10,14 +10,16 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { downloadSaved } from '../../app/download.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { FileQuestions, useFileAnswers } from '../test-run/file-questions.tsx';
 import { FailureNote } from './failure-text.tsx';
 
 type PredictionStatusProps = { readonly prediction: PredictionState; readonly blockedReason: string | undefined };
 
 export function PredictionStatus({ prediction, blockedReason }: PredictionStatusProps): ReactElement {
   const { t, format } = useTexts();
-  const { state, fileName, progress, failure, result } = prediction;
+  const { state, fileName, progress, failure, question, result } = prediction;
   const file = fileName ?? prediction.dataset ?? '';
+  const asking = useFileAnswers(file);
   if (result !== null) return <Predicted {...result} />;
   const count =
     progress === null
@@ -38,17 +40,18 @@ export function PredictionStatus({ prediction, blockedReason }: PredictionStatus
     <>
       {failure === null ? null : <FailureNote failure={failure} />}
       <p role="status">
-        <b className="med">{t('results.cases.stopped', { file })}</b>{' '}
+        <b className="med">{t(question ? 'results.cases.asks' : 'results.cases.stopped', { file })}</b>{' '}
         {count === undefined || fileName === null ? null : t('results.cases.kept', { rows: count })}
       </p>
+      {question ? <FileQuestions {...asking} open={question} /> : null}
       <div className="row wrap">
         <Button
           variant="primary"
           icon="play"
           blockedReason={blockedReason}
-          onPress={() => void attempt(api.models.predictOn())}
+          onPress={() => void attempt(api.models.predictOn(asking.answers))}
         >
-          {t('results.cases.proceed')}
+          {question ? t('results.cases.start', { file }) : t('results.cases.proceed')}
         </Button>
       </div>
     </>

@@ -1,4 +1,4 @@
-// Asks what must be known about a file's patients before a test run: their column, the meaning of consent values, and the kind of ID.
+// Asks what must be known about a file's patients before a test run or a prediction: their column, the meaning of consent values, and the kind of ID.
 
 import { useState, type ReactElement } from 'react';
 import { consentReadingWords, meaningChoices } from '../../../src-main/contract/consent-reading.ts';

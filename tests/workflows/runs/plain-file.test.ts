@@ -6,7 +6,11 @@ import { expect, it } from 'vitest';
 import { redactSchema } from '../../../src-enclave/common/options/run-options.ts';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { splitSha256 } from '../../../src-enclave/data/rows/split.ts';
-import { findDataset, type AccessRequest, type OpenDatasets } from '../../../src-enclave/data/registry/dataset-access.ts';
+import {
+  findDataset,
+  type AccessRequest,
+  type OpenDatasets,
+} from '../../../src-enclave/data/registry/dataset-access.ts';
 import type { TaskDataset } from '../../../src-enclave/data/rows/task-data.ts';
 import { checkFile } from '../../../src-enclave/workflows/runs/check-file.ts';
 import { redactFile } from '../../../src-enclave/workflows/runs/redact-file.ts';

@@ -2,6 +2,7 @@
 // text.
 
 import { z } from 'zod';
+import { fileAnswersSchema } from '../datasets/file-questions.ts';
 import { savedSchema } from '../../ipc/app-records.ts';
 import { dataNoteSchema } from '../datasets/notes.ts';
 import { resultLanguages } from '../../i18n/result-numbers.ts';
@@ -54,7 +55,10 @@ export type PredictedColumns = z.infer<typeof predictedColumnsSchema>;
 export const tableFormats = ['csv', 'xlsx'] as const;
 export type TableFormat = (typeof tableFormats)[number];
 
+export const predictionAnswersSchema = fileAnswersSchema.pick({ consentValues: true, notConsent: true, idKind: true });
+
 export const predictionRequestSchema = z.object({
+  answers: predictionAnswersSchema.optional(),
   reading: testRunReadingSchema,
   columns: predictedColumnsSchema,
   format: z.enum(tableFormats),

@@ -241,5 +241,6 @@ function expectReadable(reading: ReadingFacts, card: DatasetCard, fields: Import
   if (reading.recordIds && card.identifiers.recordIds === null)
     throw failureFor('data-invalid', 'addIdentifyingIds', { column: card.recordId ?? '' });
   // The language of a few texts is often misjudged.
-  if (reading.rows + reading.outsideWindow >= 20 && uncoveredLanguages(reading).length > 0) throw failureFor('data-invalid', 'addLanguage');
+  if (reading.rows + reading.outsideWindow >= 20 && uncoveredLanguages(reading).length > 0)
+    throw failureFor('data-invalid', 'addLanguage');
 }

@@ -8,6 +8,7 @@ import { sayPredicted } from '../../../common/i18n/prediction-messages.ts';
 import type { PredictionProgress, PredictionSummary } from '../../../common/schemas/results/predictions.ts';
 import { formatCount } from '../../../reports/format.ts';
 import { longerResponsesAdvice } from '../../../workflows/runs/plan/run-warnings.ts';
+import type { ReadRefusals } from '../../../data/registry/known-refusals.ts';
 import { EmptySource } from '../../../data/readers/source-failure.ts';
 import type { OutputFormat } from '../../../workflows/runs/predict/table-formats.ts';
 import { emptyPrediction, planPrediction, predictFile } from '../../../workflows/runs/predict/predict-file.ts';
@@ -21,6 +22,8 @@ import { logOverrides } from '../../../workflows/runs/log-overrides.ts';
 import { expectOutputOutsideData, placesForTable } from './output-file.ts';
 import { parseOnMachine } from './parse-options.ts';
 import { createReadingLine } from './reading-line.ts';
+import { refusalsFor } from './run-datasets.ts';
+import { withModelKey } from './sealed-model.ts';
 import { reportError } from '../report-error.ts';
 import { createTransferPresenter } from '../transfer-presenter.ts';
 import { patientOptions } from '../../../workflows/runs/fields/patient-table.ts';
@@ -64,16 +67,23 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
 }
 
 /** @throws Failure option-invalid, run-exists before anything starts. */
-export async function runPredict({ given, isJson, context, print }: Invocation): Promise<ExitCode> {
+export async function runPredict(asked: Invocation): Promise<ExitCode> {
+  const refusals = await refusalsFor(asked);
+  return await withModelKey(asked, async (unlocked) => await predict(unlocked, refusals));
+}
+
+async function predict({ given, isJson, context, print }: Invocation, refusals: ReadRefusals): Promise<ExitCode> {
   const options = parseOnMachine(predictSchema, given, context);
   const { data, out, text, pair, id, label, encoding, sheet, hiddenRows, language, prevalence } = options;
-  const { consentColumn, consentValues, notConsent } = options;
+  const { person, consentColumn, consentValues, notConsent, idKind } = options;
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
   expectOutputOutsideData(data, out);
   const format = formatOf(out);
   expectFreePlace(place);
   if (!options.allowUnusable) expectUsable(options.adapter);
   await logOverrides(dataFolders(context.dataRoot).ledger, given);
+  // The refusals are read now, because the confined process can reach neither the stored data nor the file with its passphrase.
+  await refusals();
   keepHeapFlat();
   await context.confine?.({ named: { ...options, out: null }, ...placesForTable(out) });
   // An adapter has its own form, so a schema only says how REDCap stores its fields.
@@ -104,7 +114,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
       path: data,
       reading: { encoding, sheet, hiddenRows, ...(options.join && { fileColumn: options.join }) },
       columns: { text, pair, id, label },
-      consent: { consentColumn, consentValues, notConsent },
+      answers: { person, consentColumn, consentValues, notConsent, idKind },
       format,
       language,
       patients,
@@ -113,6 +123,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
     };
     const job = await planPrediction(predictor, request, {
       signal,
+      refusals,
       onProgress: (done, total) => reading.show('reading', done, total),
     })
       .catch((error: unknown) => {

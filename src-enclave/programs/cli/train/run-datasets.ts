@@ -20,7 +20,7 @@ export type WithDatasets = {
 };
 
 /** Returns a function that reads this computer's refusals once. Only a plain file needs them. */
-async function refusalsFor(asked: Invocation): Promise<ReadRefusals> {
+export async function refusalsFor(asked: Invocation): Promise<ReadRefusals> {
   const { given, context } = asked;
   const protection = async () => {
     const { protectionOf } = await import('../../../security/storage/vault-key.ts');
@@ -28,9 +28,7 @@ async function refusalsFor(asked: Invocation): Promise<ReadRefusals> {
     return await protectionOf(pathsIn(vaultFolder(context.dataRoot)).key);
   };
   const read: ReadRefusals = async () =>
-    (await protection()) === null
-      ? null
-      : await (await import('./stored-refusals.ts')).storedRefusals(asked);
+    (await protection()) === null ? null : await (await import('./stored-refusals.ts')).storedRefusals(asked);
   let refusals: Promise<StoredRefusals> | undefined;
   // A confined process cannot reach the keystore. A failure is kept for the run that needs the refusals.
   if ((given['data'] ?? given['resume']) !== undefined && (await protection().catch(() => null)) === 'keystore')

@@ -9,6 +9,7 @@ import type { Emit, Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import type { formReviewCalls } from '../../../common/ipc/form-review-calls.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
+import { OpenQuestion } from '../../../common/schemas/datasets/file-questions.ts';
 import type { PredictionProgress, PredictionSummary } from '../../../common/schemas/results/predictions.ts';
 import type { TriedModel, tryingCalls } from '../../../common/schemas/results/tried-models.ts';
 import { hasTarget } from '../../../common/schemas/tasks/index.ts';
@@ -120,13 +121,21 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
         await use(tried, async (model) => await fileColumns(path, reading, model)),
       predict: async ({ path, request, folder, ...tried }) =>
         await predicting(tried, async (model, isTestRun, signal) => {
-          const job = await planPrediction(model, { ...request, path, isTestRun }, { signal });
+          const job = await planPrediction(
+            model,
+            { ...request, path, isTestRun },
+            { signal, refusals: openDataset.refusals },
+          );
           let summary: PredictionSummary | undefined;
           // Uses the first free file name, or resumes a file that the same job left unfinished.
           const saved = await underFreeName(folder, [`answers-${parse(path).name}`, `.${job.format}`], async (out) => {
             summary = await predictFile(job, { path: out, resumes: true, overwrites: false }, { signal, onProgress });
           });
           return { summary: expectDefined(summary, 'summary'), saved };
+        }).catch((error: unknown) => {
+          // No answer can make a model's redaction cover another language.
+          if (!(error instanceof OpenQuestion) || error.question.kind === 'language') throw error;
+          return { question: error.question };
         }),
       rest: async (tried) => {
         const card = (await restOf(tried))?.card;

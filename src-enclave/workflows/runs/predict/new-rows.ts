@@ -27,26 +27,40 @@ import { LanguageSample } from '../../../data/identifiers/language-sample.ts';
 import { expectRedactable } from '../../../data/rows/plain/redactable.ts';
 import { leftOutNotes } from '../../../common/i18n/left-out-messages.ts';
 import type { ScreenedFile } from '../../../data/rows/plain/screen-file.ts';
-import { screenPatients, type PatientChoices } from '../plain-file.ts';
+import { redactsOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
+import { identifiersToRedact } from '../../../data/readers/own-identifiers.ts';
+import { screenPatients, type FileControls, type PatientChoices } from '../plain-file.ts';
 import { patientCases } from './patient-cases.ts';
+import type { NewCase } from './predict-texts.ts';
 
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   readonly path: string;
   readonly reading: { readonly hiddenRows?: HiddenRows | null; readonly fileColumn?: string };
   /** True to record where each row comes from, for merging a patient's letters. */
   readonly hasOrigins?: boolean;
-  readonly consent?: Pick<PatientChoices, 'consentColumn' | 'consentValues' | 'notConsent'>;
-  readonly refusals?: Pick<ScreenedFile, 'isRefused' | 'refusedRows'> | undefined;
+  readonly answers?: PatientAnswers | undefined;
+  readonly screened?: ScreenedPatients;
 };
 
-type RowModel = Pick<ModelFacts, 'task' | 'labels' | 'patientLevel'>;
+type PatientAnswers = Pick<PatientChoices, 'consentColumn' | 'consentValues' | 'notConsent' | 'idKind'> & {
+  readonly person?: string | null;
+};
+
+type ScreenedPatients = Pick<ScreenedFile, 'isRefused' | 'refusedRows'> & {
+  /** The rows of patients who have refused according to this computer's register. */
+  readonly withdrawn: ReadonlySet<number>;
+  /** The column with the patient ID. */
+  readonly person: string | null;
+};
+
+type RowModel = Pick<ModelFacts, 'task' | 'labels' | 'patientLevel'> & { readonly masking?: Masking | null };
 
 export const nameOf = ({ path }: NewSource): string => basename(path);
 
 /** A letter's file in a folder, and the cells that give its REDCap event and instance. */
 type Origin = { readonly file: string | undefined; readonly place: ReadonlyMap<string, string> };
 
-export type NewRow = Case & {
+export type NewRow = NewCase & {
   /** The row number, counted from 1 below the header. Unreadable rows are counted too. */
   readonly row: number;
   readonly id: string | null;
@@ -109,28 +123,36 @@ const readOptionsOf = ({ encoding, sheet, hiddenRows, fileColumn }: NewSource['r
 });
 
 /**
- * Reads the file's own decisions, which may forbid the use of some rows.
+ * Finds the rows that the file's own decisions or this computer's register forbid.
  * @param isIdOfPatient True if the ID column identifies the patient and not the row.
  * @throws Failure as `screenPatients` does.
  */
-export async function refusalsIn(source: NewSource, isIdOfPatient: boolean, controls: ReadControls) {
+export async function screenSource(
+  source: NewSource,
+  isIdOfPatient: boolean,
+  controls: FileControls,
+): Promise<ScreenedPatients> {
   const { text, pair, id, label } = source.columns;
   const columns = { text, pair: pair ?? undefined, label: label ?? undefined };
-  const person = isIdOfPatient ? (id ?? undefined) : undefined;
-  const file = { ...columns, person, path: source.path, reading: readOptionsOf(source.reading) };
-  return await screenPatients(file, { ...source.consent, withoutPerson: true }, controls);
+  const named = source.answers?.person ?? (isIdOfPatient ? id : null);
+  const file = { ...columns, person: named ?? undefined, path: source.path, reading: readOptionsOf(source.reading) };
+  // No split depends on the patient column, so the user need not choose among several.
+  const found = await screenPatients(file, { ...source.answers, withoutPerson: true }, controls);
+  return { ...found, withdrawn: new Set(found.withdrawn), person: named ?? found.recognised?.name ?? null };
 }
 
 async function* fileRows(
-  { path, reading, columns, hasOrigins = false, refusals }: NewSource,
-  { task, labels }: Pick<ModelFacts, 'task' | 'labels'>,
+  { path, reading, columns, hasOrigins = false, screened }: NewSource,
+  { task, labels, masking }: RowModel,
   controls: ReadControls,
 ): AsyncGenerator<NewRow, void, void> {
-  const named = Object.values(columns).filter((name) => name !== null);
+  const person = screened?.person ?? null;
+  const named = [...Object.values(columns), person].filter((name) => name !== null);
   const finder = new ColumnFinder(basename(path), named);
-  const options = {
+  const options: ReadOptions = {
     ...readOptionsOf(reading),
-    skips: refusals?.isRefused,
+    skips: screened && ((record, row) => screened.isRefused(record, row) || screened.withdrawn.has(row)),
+    listsIdentifiers: redactsOwnIdentifiers(masking),
     named,
     isVerbatim: hasOffsets(task),
     codes: columns.label === null || hasOffsets(task) ? [] : [columns.label],
@@ -142,11 +164,17 @@ async function* fileRows(
       : readRecords(path, options, controls);
   const isFolder = hasOrigins && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   let hasRows = false;
-  for await (const { fields, row } of records) {
+  for await (const { fields, row, identifiers } of records) {
     hasRows = true;
     const cell = (name: string | null): string | null =>
       name === null ? null : (fields.get(finder.find(name, fields)) ?? '');
-    const read = { row: row + 1, id: cell(id), text: cell(text) ?? '', pair: cell(pair), truth: cell(label) };
+    const cells = { row: row + 1, id: cell(id), text: cell(text) ?? '', pair: cell(pair), truth: cell(label) };
+    const patientId = cell(person)?.trim() ?? '';
+    const learned = [text, pair, label].map((name) => name && finder.found(name));
+    const read = {
+      ...cells,
+      own: options.listsIdentifiers ? identifiersToRedact(identifiers, learned, patientId) : [],
+    };
     if (finder.hasSearchedLong) await finder.end();
     const file = isFolder ? fields.get('file') : undefined;
     yield hasOrigins ? { ...read, origin: { file, place: placeOf(fields) } } : read;
@@ -198,11 +226,7 @@ export type Survey = {
 };
 
 /** Reads the whole file once to count and hash its rows. @throws Failure data-empty, label-unknown, and as `newRows` does. */
-export async function surveyRows(
-  source: NewSource,
-  model: RowModel & { readonly masking?: Masking | null },
-  controls: ReadControls,
-): Promise<Survey> {
+export async function surveyRows(source: NewSource, model: RowModel, controls: ReadControls): Promise<Survey> {
   const hash = createHash('sha256');
   const votes = new LabelVotes(model);
   const check = new PlausibilityCheck(model.task);
@@ -214,7 +238,7 @@ export async function surveyRows(
   const origins = new Map<number, Origin>();
   const { text, label } = source.columns;
   const languages = new LanguageSample();
-  for await (const { origin, ...row } of newRows(source, model, { ...controls, onFinish }, notes)) {
+  for await (const { origin, own: _own, ...row } of newRows(source, model, { ...controls, onFinish }, notes)) {
     if (origin && (origin.file !== undefined || origin.place.size > 0)) origins.set(row.row, origin);
     hash.update(JSON.stringify(row));
     votes.add(row.truth ?? '');
@@ -226,8 +250,8 @@ export async function surveyRows(
     characters += charactersOf(row);
     hasText ||= row.text.trim() !== '';
   }
-  const refused = source.refusals?.refusedRows.size ?? 0;
-  if (!hasText && refused > 0) throw failureFor('data-empty', 'allRefused', { name: nameOf(source) });
+  const [refused, withdrawn] = [source.screened?.refusedRows.size ?? 0, source.screened?.withdrawn.size ?? 0];
+  if (!hasText && refused + withdrawn > 0) throw failureFor('data-empty', 'allRefused', { name: nameOf(source) });
   if (!hasText) throw failureFor('data-empty', 'textColumnEmpty', { column: text, name: nameOf(source) });
   if (label !== null && !votes.areKnown)
     throw failureFor('label-unknown', 'otherLabels', {
@@ -235,7 +259,7 @@ export async function surveyRows(
       labels: model.labels.slice(0, 10).join(', ') || sentence('failures.adapterWithoutLabels'),
     });
   if (model.masking) await expectRedactable(languages, source.path);
-  notes.push(...(await check.notes()), ...leftOutNotes({ refused }));
+  notes.push(...(await check.notes()), ...leftOutNotes({ refused, withdrawn }));
   if (model.patientLevel) notes.push(noteOf('notes-joined', { rows: joinedRows, patients: rows }));
   return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId, origins };
 }

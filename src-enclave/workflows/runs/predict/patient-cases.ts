@@ -3,11 +3,11 @@
 import { expectDefined } from '../../../common/base/expect.ts';
 import { joinNotes, notesOfParts } from '../../../common/schemas/datasets/patient-notes.ts';
 import { expectAgreement, rowsByPatient } from '../../../data/rows/patient-rows.ts';
-import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { RowStore } from '../../../security/storage/row-store.ts';
+import type { NewCase } from './predict-texts.ts';
 
 /** `row` is counted from 1. */
-type Note = Case & { readonly row: number; readonly id: string | null; readonly truth: string | null };
+type Note = NewCase & { readonly row: number; readonly id: string | null; readonly truth: string | null };
 
 /**
  * Yields one case for each ID, under the number of its first row. The notes may be anywhere in the file, so all are read first.
@@ -19,7 +19,7 @@ export async function* patientCases(
   name: string,
   truthKey: (truth: string) => string,
 ): AsyncGenerator<Note & { readonly partRows: readonly number[] }, void, void> {
-  const store = new RowStore<Note>(['text']);
+  const store = new RowStore<Note>(['text', 'own']);
   const all: { row: number; person: string; note: Note }[] = [];
   for await (const note of notes) {
     const person = note.id?.trim() ?? '';
@@ -33,6 +33,7 @@ export async function* patientCases(
     yield {
       ...noteAt(0),
       text: joinNotes(texts),
+      own: rows.flatMap(({ note }) => note.own ?? []),
       truth: (labelled[0]?.note ?? noteAt(0)).truth,
       partRows: notesOfParts(texts).map((index) => noteAt(index).row),
     };

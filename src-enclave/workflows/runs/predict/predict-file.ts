@@ -8,7 +8,6 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { asFailure, throwIfCancelled } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { prefetchOne } from '../../../common/base/prefetch.ts';
-import type { ReadControls } from '../../../data/readers/source-types.ts';
 import {
   unsureBelow,
   type PredictionProgress,
@@ -23,7 +22,7 @@ import {
   labelIn,
   nameOf,
   newRows,
-  refusalsIn,
+  screenSource,
   surveyRows,
   type NewSource,
   type Survey,
@@ -38,6 +37,7 @@ import { countSpans } from './span-lines.ts';
 import { notesOn, tableFor, type TableOptions } from './table-lines.ts';
 import { addText, noTexts, shiftFrom } from './text-profile.ts';
 import { openTable, type Counted, type TablePlace, type UnfinishedTable } from './unfinished-table.ts';
+import type { FileControls } from '../plain-file.ts';
 import { countLabels } from './label-lines.ts';
 import { countValues } from '../fields/form-lines.ts';
 import { patientNotes, patientWriter } from '../fields/patient-table.ts';
@@ -72,15 +72,16 @@ function expectRoom(lines: number, { format, language }: TableRequest): void {
 export async function planPrediction(
   model: Predictor,
   request: TableRequest & NewSource,
-  controls: ReadControls = {},
+  { refusals, ...controls }: FileControls = {},
 ): Promise<PredictionJob> {
   expectTexts(model, request.columns.pair !== null, '--pair');
   if (request.hasSources && (!responds(model.task) || model.profile?.restatesInput === false))
     throw failureFor('option-invalid', 'sourcesUnsupported');
   if (model.form !== undefined && request.columns.label !== null)
     throw failureFor('option-invalid', 'formWithoutTruth');
-  const refusals = await refusalsIn(request, Boolean(model.patientLevel) || Boolean(request.patients), controls);
-  const survey = await surveyRows({ ...request, refusals, hasOrigins: Boolean(request.patients) }, model, controls);
+  const isIdOfPatient = Boolean(model.patientLevel) || Boolean(request.patients);
+  const screened = await screenSource(request, isIdOfPatient, { ...controls, refusals });
+  const survey = await surveyRows({ ...request, screened, hasOrigins: Boolean(request.patients) }, model, controls);
   if (request.patients && survey.firstWithoutId !== null)
     throw failureFor('data-invalid', 'rowWithoutId', { row: String(survey.firstWithoutId), name: nameOf(request) });
   expectRoom(survey.rows, request);
@@ -88,7 +89,7 @@ export async function planPrediction(
     model.form && request.patients
       ? patientNotes(model.form, request.patients, survey.origins, request.columns.id)
       : [];
-  return { ...request, refusals, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
+  return { ...request, screened, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
 }
 
 /** Returns the job for a source without rows, whose table has only its header. */

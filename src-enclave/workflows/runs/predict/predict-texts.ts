@@ -5,6 +5,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
 import type { Masked } from '../../../data/identifiers/redact-text.ts';
+import type { OwnIdentifier } from '../../../data/readers/own-identifiers.ts';
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
 import { isGenerative, generatesText } from '../../../common/schemas/tasks/index.ts';
 import { planEvaluation } from '../../../ml/training/batching/batches.ts';
@@ -18,6 +19,9 @@ import { otherLanguageTest } from './model-languages.ts';
 import type { Predictor } from './predictor.ts';
 import { unlikenessOf } from './text-profile.ts';
 import { noteSeparator } from '../../../common/schemas/datasets/patient-notes.ts';
+
+/** `own` lists the identifiers in the other cells of the text's row. */
+export type NewCase = Case & { readonly own?: readonly OwnIdentifier[] };
 
 type Read = ReadCase & { readonly kind: 'read' };
 type Unanswered = { readonly kind: 'empty' } | { readonly kind: 'too-long' };
@@ -61,17 +65,18 @@ function readCase(
 /**
  * Redacts and encodes the cases. It yields to the event loop after each, so that the engine can be given the next batch of earlier cases.
  */
-export async function readCases(model: Predictor, cases: readonly Case[]): Promise<readonly (Read | Unanswered)[]> {
+export async function readCases(model: Predictor, cases: readonly NewCase[]): Promise<readonly (Read | Unanswered)[]> {
   const { masking } = model;
   // The redaction module is imported lazily, because its lists of names and terms are slow to load.
   const masks = masking === null ? null : await import('../../../data/identifiers/default-redaction.ts');
-  const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
   const isOtherLanguage = await otherLanguageTest(
     model.languages,
     cases.map(({ text }) => text),
   );
   const all: (Read | Unanswered)[] = [];
   for (const given of cases) {
+    const mask = (text: string): Masked =>
+      (masking && masks?.editedAs(masking, text, given.own)) ?? { text, edits: [] };
     all.push(readCase(model, given, mask, isOtherLanguage));
     await turn();
   }

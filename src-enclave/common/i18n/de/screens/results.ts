@@ -112,6 +112,7 @@ export const results: Translation<typeof english> = {
     reading: 'Cloister liest {{file}}',
     answering: 'Vorhersagen für {{file}} werden erstellt',
     rowsOf: '{{done}} von {{rows}} Zeilen',
+    asks: 'Die Vorhersagen für {{file}} brauchen eine Angabe zu den Patienten.',
     stopped: 'Die Vorhersagen für {{file}} sind unvollständig.',
     kept: 'Der Fortschritt ist gespeichert ({{rows}}). Sie können auch später fortsetzen, indem Sie dieselbe Datei und denselben Ordner wählen.',
     proceed: 'Fortsetzen',

@@ -104,6 +104,7 @@ export const results = {
     reading: 'Reading {{file}}',
     answering: 'Predicting for {{file}}',
     rowsOf: '{{done}} of {{rows}} rows',
+    asks: 'The predictions for {{file}} need an answer about its patients.',
     stopped: 'The predictions for {{file}} are incomplete.',
     kept: 'Progress is saved ({{rows}}). You can also resume later by choosing the same file and folder.',
     proceed: 'Resume',
