@@ -90,7 +90,8 @@ export async function exportModel(
     expectMergeable(format, opened);
     const trained = withSidecarToPassOn(opened, release);
     const warnings = [...release.warnings];
-    const profile = folder === null ? null : await profileOrWarning(folder, (warning) => warnings.push(warning));
+    const profile =
+      folder !== null && format === 'gguf' ? await profileOrWarning(folder, (warning) => warnings.push(warning)) : null;
     const made = formats[format]({ trained, writesProse: profile?.writesProse === true, precision, nameOf });
     const adapter =
       folder === null
