@@ -11,7 +11,7 @@ import {
 } from '../../src-enclave/workflows/host/hub/download-model.ts';
 import type { HubFetch } from '../../src-enclave/workflows/host/hub/hub-client.ts';
 import { withoutDownload } from '../../src-enclave/workflows/host/hub/hub-cache.ts';
-import { discardIfUnrecoverable } from '../../src-enclave/workflows/host/hub/partial-downloads.ts';
+import { withDownloadFolder } from '../../src-enclave/workflows/host/hub/partial-downloads.ts';
 import type { Client } from '../../src-enclave/common/ipc/contract.ts';
 import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
 import type { FailureRecord } from '../../src-enclave/common/schemas/results/run-record.ts';
@@ -90,7 +90,7 @@ export class ModelJobs {
       const cached = await withoutDownload(process.env, checked);
       if (cached !== null)
         return await models.add({ jobId, path: cached.path, title, name, isOwned: false, hub: cached.origin });
-      try {
+      return await withDownloadFolder({ folder, repo: title }, async () => {
         const { path, origin } = await downloadModel(request, {
           folder,
           fetch: this.#fetchFor(title),
@@ -100,13 +100,8 @@ export class ModelJobs {
           onProgress: ({ file: current, doneBytes, totalBytes }) =>
             this.#change(jobId, { state: 'downloading', file: basename(current), doneBytes, totalBytes }),
         });
-        const added = await models.add({ jobId, path, title, name, isOwned: true, hub: origin });
-        await rm(folder, { recursive: true, force: true });
-        return added;
-      } catch (error) {
-        await discardIfUnrecoverable(folder, this.#options.describe(error).code);
-        throw error;
-      }
+        return await models.add({ jobId, path, title, name, isOwned: true, hub: origin });
+      });
     });
     // Registering the job after `#start` is safe, because the job can only finish in a later turn of the event loop.
     this.#downloading.set(folderName, id);

@@ -33,6 +33,7 @@ function hubContext(
   const models = fakeModels();
   const context: FakeContext = fakeContext({
     environment,
+    dataRoot: folder,
     commands: {
       openModels: async () => ({
         ...models,
@@ -59,7 +60,7 @@ describe('model add of a hub id', () => {
     expect(request).toEqual({ model: 'hf:org/name', revision: null, file: null, mirror: null });
     expect(options).toMatchObject({
       token: null,
-      folder: expect.stringMatching(/^.data.downloads.org--name-[0-9a-f]{8}$/),
+      folder: expect.stringMatching(/cloister-model-add-\w+.downloads.org--name-[0-9a-f]{8}$/),
     });
     expect(context.added).toMatchObject([['/downloads/x', { name: 'name', origin, move: true }]]);
     expect(context.stdout.lines).toEqual([
@@ -103,6 +104,18 @@ describe('model add of a hub id', () => {
     expect(await runProgram(['model', 'add', ...words], context)).toBe(2);
     expect(context.stderr.text).toMatch(message);
     expect(context.asked).toEqual([]);
+  });
+
+  it('lets only one of two simultaneous commands write to the download folder', async () => {
+    const [words, second] = [['model', 'add', 'hf:org/name'], hubContext()];
+    const downloadModel: CommandTable['downloadModel'] = async () => {
+      await runProgram(words, second);
+      return { path: '/downloads/x', kind: 'folder', origin };
+    };
+    const first = fakeContext({ dataRoot: folder, commands: { openModels: async () => fakeModels(), downloadModel } });
+    expect(await runProgram(words, first)).toBe(0);
+    expect(second.asked).toEqual([]);
+    expect(second.stderr.text).toContain('is already downloading org/name');
   });
 
   it('says that a name is taken before it downloads', async () => {

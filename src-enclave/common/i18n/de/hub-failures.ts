@@ -30,6 +30,8 @@ export const hubFailures = {
     '{{name}} hat nicht die Größe, die der Hub angibt. Versuchen Sie es erneut. Wiederholt sich das, verändert der Hub oder ein Proxy die Dateien.',
   hubDownloadLost:
     'Die Verbindung wurde beim Herunterladen von {{name}} unterbrochen. Versuchen Sie es erneut, um den Download fortzusetzen.',
+  hubAlreadyDownloading:
+    'Ein anderer Cloister-Prozess lädt {{repo}} bereits herunter. Warten Sie, bis er das Modell hinzugefügt hat, oder beenden Sie ihn und versuchen Sie es erneut.',
   hubTokenInvalid: 'Das Zugangstoken für den Modell-Hub enthält ungültige Zeichen. Kopieren Sie das Token erneut.',
   hubOfflineSet:
     'HF_HUB_OFFLINE ist gesetzt, und der Hub-Cache dieses Computers enthält keine vollständige Kopie von {{repo}}. Entfernen Sie HF_HUB_OFFLINE, um das Modell herunterzuladen.',

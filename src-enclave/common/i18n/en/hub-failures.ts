@@ -24,6 +24,8 @@ export const hubFailures = {
   hubSizeDiffers:
     '{{name}} does not have the size that the hub lists. Try again. If this happens again, the hub or a proxy is altering files.',
   hubDownloadLost: 'The connection was lost while downloading {{name}}. Try again to resume the download.',
+  hubAlreadyDownloading:
+    'Another Cloister process is already downloading {{repo}}. Wait until it has added the model, or stop it and try again.',
   hubTokenInvalid: 'The access token for the model hub contains invalid characters. Copy the token again.',
   hubOfflineSet:
     "HF_HUB_OFFLINE is set, and this computer's hub cache has no complete copy of {{repo}}. Unset HF_HUB_OFFLINE to download the model.",

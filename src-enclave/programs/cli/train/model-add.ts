@@ -3,7 +3,7 @@
 // from a file or the environment, never from the command line, which other users of the machine can see.
 
 import { existsSync } from 'node:fs';
-import { readFile, rm, stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 
 import { dataFolders } from '../../../common/base/data-root.ts';
@@ -11,7 +11,7 @@ import { Failure } from '../../../common/base/failure.ts';
 import { checkHubRequest, type HubRequest } from '../../../workflows/host/hub/download-model.ts';
 import { isHubId, isHubName } from '../../../workflows/host/hub/hub-id.ts';
 import { hubSilenceMs, withoutDownload } from '../../../workflows/host/hub/hub-cache.ts';
-import { discardIfUnrecoverable } from '../../../workflows/host/hub/partial-downloads.ts';
+import { withDownloadFolder } from '../../../workflows/host/hub/partial-downloads.ts';
 import { expectUsable } from '../../../ml/model/expect-usable.ts';
 import type { CatalogueAddOptions, ModelSummary } from '../../../ml/model/store/model-catalogue.ts';
 import { plural } from '../../../reports/format.ts';
@@ -96,8 +96,8 @@ async function addFromHub(
     return await models.add(path, { name: chosenName, origin, ...copying(id.repo, presenter), signal });
   }
   const folder = join(dataFolders(context.dataRoot).downloads, id.folderName);
-  presenter.note(`Downloading ${id.repo} from ${id.hub}.`);
-  try {
+  return await withDownloadFolder({ folder, repo: id.repo }, async () => {
+    presenter.note(`Downloading ${id.repo} from ${id.hub}.`);
     const { path, origin } = await context.commands.downloadModel(request, {
       folder,
       token,
@@ -113,14 +113,8 @@ async function addFromHub(
       },
       signal,
     });
-    const from = { name: chosenName, origin, move: true, ...copying(id.repo, presenter), signal };
-    const added = await models.add(path, from);
-    await rm(folder, { recursive: true, force: true });
-    return added;
-  } catch (error) {
-    if (error instanceof Failure) await discardIfUnrecoverable(folder, error.code);
-    throw error;
-  }
+    return await models.add(path, { name: chosenName, origin, move: true, ...copying(id.repo, presenter), signal });
+  });
 }
 
 function copying(file: string, presenter: TransferPresenter): Pick<CatalogueAddOptions, 'onProgress'> {

@@ -3,7 +3,7 @@
 // hub's digests; the model store decides whether they form a valid model.
 
 import { createHash } from 'node:crypto';
-import { mkdir, readFile, rm, rmdir } from 'node:fs/promises';
+import { mkdir, readFile, rm } from 'node:fs/promises';
 import { dirname, basename, join } from 'node:path';
 
 import { expectRoom, type FreeBytes, freeDiskBytes } from '../../../common/base/disk-space.ts';
@@ -48,7 +48,7 @@ export type HubProgress = {
 };
 
 export type HubDownloadOptions = {
-  /** The download folder, which is created if necessary. Nothing else may write to it. */
+  /** The download folder, which is created if necessary. Nothing else may write to it, which `withDownloadFolder` ensures. */
   readonly folder: string;
   readonly fetch: HubFetch;
   /** The access token. It is sent only to the hub's own origin. */
@@ -156,8 +156,6 @@ export async function downloadModel(
       origin: { hub: id.hub, repo: id.repo, revision: state.commit },
     };
   } catch (error) {
-    // Remove the folder if it is still empty.
-    await rmdir(folder).catch(() => undefined);
     throw asFailure(error, `downloading ${id.repo}`, 'try again to resume the download');
   }
 }

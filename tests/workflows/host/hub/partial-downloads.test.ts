@@ -1,10 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { RemoteFailure } from '../../../../src-enclave/common/ipc/contract.ts';
 import {
-  discardIfUnrecoverable,
   partialDownloads,
   removePartial,
+  withDownloadFolder,
 } from '../../../../src-enclave/workflows/host/hub/partial-downloads.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -35,8 +36,21 @@ it('lists partial downloads with their sizes, and removes them by model name', a
 
 it('keeps a partial download after a recoverable failure, and deletes it after an unrecoverable one', async () => {
   const folder = makePart(temporaryFolder(), 'org/name');
-  await discardIfUnrecoverable(folder, 'hub-offline');
+  const failWith = async (code: string) =>
+    await withDownloadFolder(
+      { folder, repo: 'org/name' },
+      async () => await Promise.reject(new RemoteFailure(code, code)),
+    );
+  await expect(failWith('hub-offline')).rejects.toThrow('hub-offline');
   expect(existsSync(folder)).toBe(true);
-  await discardIfUnrecoverable(folder, 'model-unsupported');
+  await expect(failWith('model-unsupported')).rejects.toThrow('model-unsupported');
   expect(existsSync(folder)).toBe(false);
+});
+
+it('does not remove a download that is still running', async () => {
+  const downloads = temporaryFolder();
+  await withDownloadFolder({ folder: makePart(downloads, 'org/name'), repo: 'org/name' }, async () => {
+    await expect(removePartial(downloads, 'org/name')).rejects.toMatchObject({ code: 'data-folder-in-use' });
+    expect(await partialDownloads(downloads)).toHaveLength(1);
+  });
 });
