@@ -126,7 +126,8 @@ function trainingSentences(
   const sites = sitesOf(training, notice, wording);
   const adapter = `${renderMessage(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
   const isRevised =
-    linear?.revision !== undefined && !['not-needed', 'few-labels', 'not-reached'].includes(fineTuning ?? '');
+    linear?.revision !== undefined &&
+    !['not-needed', 'few-labels', 'not-judged', 'not-reached'].includes(fineTuning ?? '');
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
   const isLinearOnly = linear !== null && mode !== 'split' && (linear.isFinal === true || fineTuning === 'not-reached');
   return [

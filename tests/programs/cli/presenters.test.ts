@@ -180,6 +180,17 @@ describe('plain lines', () => {
     expect(describeEvent({ kind: 'started', startedAt: '', resumed: false, plan })).toContain(`up to ${length} of`);
   });
 
+  it.each([
+    [400, 50, 'unless the validation set favours'],
+    [10, 0, 'unless a held-out eighth of the training rows favours'],
+    [7, 0, 'too few rows to judge it'],
+  ])('say what judges fine-tuning with %i letters and %i validation letters', (train, validation, judge) => {
+    const central = changedPlan(samplePlan, { headFirst: { words: true, canExtend: true }, federation: null });
+    const plan = { ...central, data: { ...samplePlan.data, train, validation } };
+    const described = describeEvent({ kind: 'started', startedAt: '', resumed: false, plan });
+    expect(described).toMatch(new RegExp(`if fine-tuning runs.*${judge}`));
+  });
+
   it('describe every adapter and a run without federation', () => {
     const describePlan = (changes: Partial<typeof samplePlan>) =>
       describeEvent({ kind: 'started', startedAt: '', resumed: false, plan: { ...samplePlan, ...changes } });

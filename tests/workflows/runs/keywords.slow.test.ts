@@ -67,6 +67,11 @@ describe('a description with few labels', () => {
     expect(rows[1]?.['passage']).toContain(unseen[1]);
   });
 
+  it('is not called the model if only the fit without the held-out rows has too few positives', async () => {
+    const { run } = await folderWithNotes(80);
+    expect(await run(`train ${described}`)).toMatchObject({ fineTuning: 'not-judged' });
+  });
+
   it.each(['--together steps', '--together rounds', '--method split'])('does the same with %s', async (mode) => {
     const { run } = await folderWithNotes(24);
     const simulation = `simulate --hospitals 2 --partition iid --no-local --rounds 2 ${mode}`;

@@ -9,6 +9,8 @@ export const kept = {
       'Es fand kein Fine-Tuning statt, weil keine Verbesserung mehr möglich war. Das Modell ist die lineare Stufe.',
     'few-labels':
       'Das Fine-Tuning lief nicht, weil zu wenige positive Fälle vorliegen, um es zu beurteilen. Das Modell ist die Beschreibung, korrigiert durch die Labels.',
+    'not-judged':
+      'Das Fine-Tuning lief nicht, weil zu wenige positive Fälle vorliegen, um es zu beurteilen. Das Modell ist die lineare Stufe.',
     'not-reached':
       'Das Modell ist die lineare Stufe, die gespeichert wurde, bevor ein Ergebnis des Fine-Tunings vorlag.',
     'head-only':

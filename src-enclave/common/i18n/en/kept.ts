@@ -7,6 +7,8 @@ export const kept = {
     'not-needed': 'Fine-tuning did not run, because there was nothing left to gain. The model is the linear stage.',
     'few-labels':
       'Fine-tuning did not run, because there are too few positives to judge it. The model is the description, corrected by the labels.',
+    'not-judged':
+      'Fine-tuning did not run, because there are too few positives to judge it. The model is the linear stage.',
     'not-reached': 'The model is the linear stage, which was saved before fine-tuning had a result.',
     'head-only':
       'Fine-tuning did not run, because only the classification head was to be trained. The model is the linear stage.',

@@ -8,6 +8,7 @@ import { z } from 'zod';
  * - `discarded`: an adapter was fine-tuned, but the validation set favoured the linear stage.
  * - `not-needed`: the linear stage left nothing to gain on the validation set.
  * - `few-labels`: the linear stage started from descriptions, and there were too few positives to show that an adapter is better.
+ * - `not-judged`: too few positives were left after holding rows out, but the linear stage on all rows is not the corrected description.
  * - `not-reached`: the model is the linear stage, saved before fine-tuning had a result.
  * - `head-only`: the recipe trains only the head, and the model is the linear stage.
  * - `head-steps`: the recipe trains only the head, and the model comes from gradient steps.
@@ -17,6 +18,7 @@ export const fineTuningSchema = z.enum([
   'discarded',
   'not-needed',
   'few-labels',
+  'not-judged',
   'not-reached',
   'head-only',
   'head-steps',

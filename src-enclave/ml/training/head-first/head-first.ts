@@ -48,7 +48,9 @@ export type ClassifierInputs<Event> = ProgressOptions & {
 
 const { standInFolds } = tuningConstants.selection;
 
-async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
+type Fitted = Learned & Pick<KeptModel['facts'], 'hasFewLabels'>;
+
+async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Fitted, void> {
   const { frozen, evaluator, train, validation, tune, onLinear, settings } = inputs;
   const { revision } = settings;
   const { layout, headParameterNames } = frozen.session.definition;
@@ -80,6 +82,7 @@ async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Ev
     return {
       ...learnedOf(stage),
       fineTuning: tune === null ? 'head-only' : hasFewLabels ? 'few-labels' : 'not-needed',
+      hasFewLabels,
     };
   const tuned = yield* tune({
     plan,
@@ -99,14 +102,18 @@ async function* learn<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Ev
 export async function* learnHeadFirst<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
   const { train, validation, tune } = inputs;
   if (tune === null || validation.length > 0 || train.length < standInFolds) return yield* learn(inputs);
+  const linearOnly: ClassifierInputs<Event> = { ...inputs, tune: null, onLinear: undefined };
+  // Only the fit on all rows can tell whether the model is the corrected description.
+  const whole = inputs.described?.keywords ? yield* learn(linearOnly) : null;
+  if (whole?.hasFewLabels) return { ...whole, fineTuning: 'few-labels' };
   const folds = foldsOf(train, standInFolds);
   const rest = train.filter((_, at) => folds[at] !== 0);
   const standIn = train.filter((_, at) => folds[at] === 0);
   const tried = yield* learn({ ...inputs, train: rest.length > 0 ? rest : train, validation: standIn });
   if (tried.isTuned) return tried;
   return {
-    ...(yield* learn({ ...inputs, tune: null, onLinear: undefined })),
-    fineTuning: tried.fineTuning,
+    ...(whole ?? (yield* learn(linearOnly))),
+    fineTuning: tried.hasFewLabels ? 'not-judged' : tried.fineTuning,
     discarded: tried.discarded,
   };
 }

@@ -149,9 +149,22 @@ function describeRecipe({ recipe, data, folds }: RunPlan): string {
   const { epochs } = withTuningPlan(recipe, recipe.task, data.train - standIn, { maxEpochs });
   const passes = plural(epochs, 'epoch', 'epochs');
   if (headFirst === null) return passes;
-  const tuning = recipe.adapter === 'head' ? '' : `, then up to ${passes} of fine-tuning`;
+  const tuning = recipe.adapter === 'head' ? '' : `, then up to ${passes} of fine-tuning if it can help`;
   const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'})${tuning}`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
+}
+
+/** Says what decides between the linear model and a fine-tuned adapter, as `learnHeadFirst` does. */
+function describeChoice({ recipe, data }: RunPlan, hasWords: boolean): readonly string[] {
+  const kept = `if fine-tuning runs, its adapter${hasWords ? ', combined with the word features,' : ''} is kept`;
+  const judge = data.validation > 0 ? 'the validation set' : 'a held-out eighth of the training rows';
+  const isJudged = data.validation > 0 || data.train >= tuningConstants.selection.standInFolds;
+  return [
+    ...(recipe.keywords ? ['with few positives, the model is the corrected description, and is not fine-tuned'] : []),
+    isJudged
+      ? `${kept} unless ${judge} favours the linear model`
+      : `${kept}, because there are too few rows to judge it`,
+  ];
 }
 
 function hasSkewedRounds(plan: RunPlan): boolean {
@@ -221,9 +234,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     );
   if (hasSkewedRounds(plan)) lines.push(`         ${costOfRounds}`);
   if (!federation && headFirst !== null && recipe.adapter !== 'head')
-    lines.push(
-      `         the fine-tuned adapter${headFirst.words ? ', combined with the word features,' : ''} is kept unless the validation set favours the linear model`,
-    );
+    lines.push(...describeChoice(plan, headFirst.words).map((line) => `         ${line}`));
   if (aggregation && aggregationNames(aggregation) !== 'mean')
     lines.push(
       `         aggregation: ${renderMessage(aggregationClauses(aggregation, mode === 'steps' ? 'steps' : 'rounds'))}`,
