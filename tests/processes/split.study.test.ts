@@ -174,7 +174,7 @@ const hasModules = (...names: readonly string[]): boolean =>
   spawnSync('python3', ['-c', `import ${names.join(', ')}`]).status === 0;
 
 it('is merged into the base by assets/export/merge.py', ({ skip }) => {
-  skip(!hasModules('numpy', 'safetensors'), 'python3 has no numpy and safetensors');
+  skip(!hasModules('torch', 'safetensors'), 'python3 has no torch and safetensors');
   const script = join(import.meta.dirname, '../../assets/export/merge.py');
   const ended = spawnSync('python3', [script, 'tiny', 'plain/adapter', 'merged'], {
     cwd: folder,
