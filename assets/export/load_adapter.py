@@ -10,6 +10,7 @@ It needs classify.py, note_statements.py and keyword_search.py beside it, and re
 This module does not redact identifiers, convert HTML or RTF to plain text, or normalise Unicode.
 """
 
+import hashlib
 import json
 from functools import partial
 from pathlib import Path
@@ -35,6 +36,10 @@ def load_encoder(base):
     raw = load_file(f"{base}/model.safetensors")
     state = {name: rows.float() * raw[f"{name}_scale"].view(-1, 1) if f"{name}_scale" in raw else rows for name, rows in raw.items()}
     encoder = AutoModel.from_config(AutoConfig.from_pretrained(base), add_pooling_layer=False).float()
+    # A model that was published with a head, such as a masked language model, prefixes the names of its encoder's weights.
+    state = {name.removeprefix(f"{encoder.base_model_prefix}."): rows for name, rows in state.items()}
+    if missing := [name for name, _ in encoder.named_parameters() if name not in state]:
+        raise ValueError(f"The base model lacks {missing[0]}. Export the model as onnx instead.")
     encoder.load_state_dict(state, strict=False)
     return encoder
 
@@ -46,6 +51,10 @@ def load(base, folder):
         raise ValueError("The adapter has a format that this code does not know. Use the scripts of a newer release.")
     if card["pooling"] not in ("mean", "first"):
         raise ValueError(f"This code does not support the pooling {card['pooling']}. See docs/output-formats.md.")
+    sparse = Path(folder, "sparse_deltas.safetensors")
+    trained_rows = hashlib.sha256(sparse.read_bytes()).hexdigest() if sparse.exists() else None
+    if read_json(f"{base}/config.json").get("sparse_deltas_sha256") != trained_rows:
+        raise ValueError("The base model must have exactly the rows that SPF trained for this adapter. Add them to the original with merge.py.")
     model = load_encoder(base)
     if config := read_json(f"{folder}/adapter_config.json"):  # A head from the Flower app has no configuration.
         # The distilled encoders are LoRAs, whose folders are beside that of minilm-med.

@@ -3,13 +3,14 @@
 import { resolve } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
 import { weightsFileName } from '../../ml/model/adapters/revealing-files.ts';
+import { sparseFile } from '../../ml/model/adapters/sparse-files.ts';
 import { filesToPassOn } from '../runs/release/adapter-facts.ts';
 import { withPeftFiles, type CardContent } from '../runs/release/model-card.ts';
 import { releaseModel, type ReleaseRequest } from '../runs/release/release-model.ts';
 import type { LocalRecords } from '../runs/release/withdrawals.ts';
 import { fileOf } from './export-parts.ts';
 import { writeFiles, type WrittenFile } from './write-files.ts';
-import { entityScripts, entityUsage } from './scripts.ts';
+import { adapterLoading } from './scripts.ts';
 
 type AdapterExport = Pick<ReleaseRequest, 'object' | 'fallback'> & {
   /** The folder that directly contains the adapter's files. */
@@ -23,10 +24,10 @@ export async function exportAdapter({ out, card, ...request }: AdapterExport, re
   await releaseModel({ ...request, format: 'peft' }, records, async (release) => {
     const facts = expectDefined(release.adapter ?? undefined, 'adapter');
     const stored = filesToPassOn(request.adapter, facts);
-    const hasScripts = facts.sidecar?.tagger !== undefined;
-    const sections = [...card.sections, { title: 'Usage', lines: hasScripts ? entityUsage('peft') : [] }];
+    const { scripts, usage } = adapterLoading(facts.sidecar, stored.has(sparseFile));
+    const sections = [...card.sections, { title: 'Usage', lines: usage }];
     const files = [
-      ...(hasScripts ? entityScripts() : []),
+      ...scripts,
       ...[...stored].map(([name, bytes]) => fileOf(name, bytes)),
       fileOf('README.md', release.card(withPeftFiles({ ...card, sections }, facts))),
     ];

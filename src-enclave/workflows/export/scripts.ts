@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { assetPath } from '../../common/base/assets.ts';
+import type { AdapterSidecar } from '../../ml/model/adapters/adapter-files.ts';
 import { codeBlock, fileOf, type ExportFile } from './export-parts.ts';
 
 export const scriptFile = (name: string): ExportFile => fileOf(name, readFileSync(assetPath('export', name)));
@@ -18,3 +19,41 @@ export const entityUsage = (format: 'safetensors' | 'peft'): readonly string[] =
     `python entities.py "A text"${format === 'peft' ? ' BASE_MODEL_FOLDER' : ''}`,
   ),
 ];
+
+type Loading = { readonly scripts: readonly ExportFile[]; readonly usage: readonly string[] };
+
+function classifierLoading({ pooling, adapter }: AdapterSidecar): Loading {
+  if ((pooling !== 'mean' && pooling !== 'first') || adapter === 'prompt') {
+    const steps =
+      'PEFT returns the logits of a single window. To reproduce Cloister’s predictions, also apply the windows, word features, calibration and threshold, as docs/output-formats.md describes.';
+    return { scripts: [], usage: [steps] };
+  }
+  return {
+    scripts: ['load_adapter.py', 'classify.py', 'note_statements.py', 'keyword_search.py'].map(scriptFile),
+    usage: [
+      '`load_adapter.py` predicts as Cloister does, whereas PEFT alone omits the windows, word features, calibration and threshold. Run this in the folder:',
+      ...codeBlock('sh', 'pip install torch transformers peft "tokenizers<1"'),
+      ...codeBlock(
+        'python',
+        'from load_adapter import load, predict',
+        'label, probabilities = predict(*load("BASE_MODEL_FOLDER", "."), "A text")',
+      ),
+    ],
+  };
+}
+
+/** Returns the scripts that accompany an adapter in PEFT's layout, and the instructions for its model card. */
+export function adapterLoading(sidecar: AdapterSidecar | null, hasSparseDeltas: boolean): Loading {
+  if (sidecar?.tagger !== undefined) return { scripts: entityScripts(), usage: entityUsage('peft') };
+  const isClassifier = sidecar?.pooling && sidecar.pooling !== 'tokens' && sidecar.form === undefined;
+  const { scripts, usage } = isClassifier ? classifierLoading(sidecar) : { scripts: [], usage: [] };
+  if (!hasSparseDeltas) return { scripts, usage };
+  return {
+    scripts: [scriptFile('merge.py'), ...scripts],
+    usage: [
+      'PEFT ignores the weights that SPF has trained. Add them to a copy of the base model, and load the adapter on that copy:',
+      ...codeBlock('sh', 'python merge.py BASE_MODEL_FOLDER . NEW_FOLDER'),
+      ...usage,
+    ],
+  };
+}

@@ -270,8 +270,12 @@ describe('an export', () => {
       'README.md',
       'adapter_config.json',
       'adapter_model.safetensors',
+      'classify.py',
       'cloister.json',
+      'keyword_search.py',
       'languages.json',
+      'load_adapter.py',
+      'note_statements.py',
       'text-profile.json',
     ]);
     const card = readFileSync(join(exported, 'README.md'), 'utf8');
