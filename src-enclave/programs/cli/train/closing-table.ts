@@ -98,13 +98,17 @@ export function closingTable(result: RunResult): string {
 
 function answerLines(answer: ShownAnswer): readonly string[] {
   const added = partsOf(answer).flatMap(({ text, kind }) => (kind === undefined ? [] : [`${text} (${kind})`]));
-  const texts = { Input: answer.input, Expected: answer.wanted, Written: answer.written, Added: added.join(', ') };
+  const texts = {
+    Input: answer.input,
+    Expected: answer.wanted,
+    Written: answer.written,
+    ...(added.length > 0 && { Added: added.join(', ') }),
+    ...(answer.isRedrafted && { Note: redraftedWarning }),
+  };
   const lines = Object.entries(texts).flatMap(([name, text]) =>
-    (name === 'Added' && text === '' ? [] : text.split(/\r?\n/)).map(
-      (line, place) => `${(place === 0 ? name : '').padEnd(9)}${printable(line)}`,
-    ),
+    text.split(/\r?\n/).map((line, place) => `${(place === 0 ? name : '').padEnd(9)}${printable(line)}`),
   );
-  return [...lines, ...(answer.isRedrafted ? [`${'Note'.padEnd(9)}${redraftedWarning}`] : []), ''];
+  return [...lines, ''];
 }
 
 const maxLabelLines = 30;

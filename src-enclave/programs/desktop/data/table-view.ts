@@ -1,6 +1,5 @@
 // Shows a dataset's table to the app, one page or one row at a time. The audit log counts each row once, before its text is sent.
 
-import { computedOnce } from '../../../common/base/computed-once.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import {
@@ -53,7 +52,7 @@ export class TableView {
   readonly #restorers = new Map<number, (() => Promise<void>)[]>();
   #check: RandomCheck | null = null;
   /** Turning a page, or opening the table after its rows to review were counted, selects the same rows again. */
-  readonly #latest = new Map<string, Promise<Selected>>();
+  #latest: { readonly key: string; readonly selected: Promise<Selected> } | null = null;
 
   constructor(table: DatasetTable) {
     this.table = table;
@@ -142,8 +141,13 @@ export class TableView {
 
   async #select(filter: LabelFilter): Promise<Selected> {
     const key = canonicalJson([filter, this.table.changes()]);
-    if (!this.#latest.has(key)) this.#latest.clear();
-    return await computedOnce(this.#latest, key, async () => await this.#filtered(filter));
+    if (this.#latest?.key !== key) this.#latest = { key, selected: this.#filtered(filter) };
+    try {
+      return await this.#latest.selected;
+    } catch (error) {
+      this.#latest = null;
+      throw error;
+    }
   }
 
   async #filtered(filter: LabelFilter): Promise<Selected> {
