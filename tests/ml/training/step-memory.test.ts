@@ -161,6 +161,13 @@ it('counts only what each party of the paper’s methods holds, and names the ra
     };
   expect(shielded('127.0.0.1:1', '127.0.0.1:2')).not.toThrow();
   expect(shielded()).toThrow(/needs at least [67]\.\d GB/);
+
+  const bert = openGolden('bert');
+  bert.close();
+  const encoder = { ...stored('INT8_ROWS'), config: bert.config };
+  const copiesOfEncoder = (shielding: 'book' | 'two-accelerators'): number =>
+    Math.round(holdingOfRun(encoder, { shielding, accelerator: [] }, undefined).weights);
+  expect([copiesOfEncoder('book'), copiesOfEncoder('two-accelerators')]).toEqual([5, 4]);
 });
 
 it('checks that the rows fit in the heap and the temporary folder', async () => {

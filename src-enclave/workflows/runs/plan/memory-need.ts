@@ -42,9 +42,9 @@ export function simulatedSplitHolding(config: ModelConfig, cut: number): Holding
  * keeps a matrix once for each direction.
  * @param remote How many of the two multipliers are not counted, because they may be on other computers.
  */
-function shieldedHolding({ config, parameters }: Pick<Checkpoint, 'config' | 'parameters'>, remote: number): Holding {
+function shieldedHolding({ config, parameters }: Checkpoint, multipliesPads: boolean, remote: number): Holding {
   const table = (config.vocabSize * config.hiddenSize) / parameters;
-  const copies = 2 * (2 - remote) + (remote < 2 && isEncoder(config) ? 1 : 0);
+  const copies = 2 * (2 - remote) + (multipliesPads && isEncoder(config) ? 1 : 0);
   return { ...training, weights: table + copies * (1 - table) };
 }
 
@@ -108,7 +108,7 @@ export function holdingOfRun(
   split: { readonly cut: number } | undefined,
   usesServerEvaluation = false,
 ): Holding {
-  if (shielding !== null) return shieldedHolding(checkpoint, accelerator.length);
+  if (shielding !== null) return shieldedHolding(checkpoint, shielding === 'book', accelerator.length);
   if (split === undefined || usesServerEvaluation) return training;
   return simulatedSplitHolding(checkpoint.config, split.cut);
 }
@@ -117,5 +117,5 @@ export function holdingOfRun(
 export function holdingOfHospital(checkpoint: Checkpoint, terms: StudyTerms, accelerators = 0): Holding {
   const { split, keepsModel } = decodeTerms(terms);
   if (split) return splitHolding(keepsModel ? 'sender' : 'hospital', checkpoint.config, split.cut);
-  return accelerators > 0 ? shieldedHolding(checkpoint, accelerators) : training;
+  return accelerators > 0 ? shieldedHolding(checkpoint, accelerators === 1, accelerators) : training;
 }
