@@ -11,7 +11,10 @@ import { statusFileName, statusFileText } from '../../common/ipc/status-file.ts'
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import type { Transport } from '../../security/channel/transport.ts';
+import { initialHeadOf } from '../../ml/training/linear/fit-linear.ts';
+import { expectOptimiserMemory } from './optimiser-memory.ts';
 import type { ServerLayersWork } from './server-layers.ts';
+import { linearPlanOf } from './stepping-plan.ts';
 import type { StudyFiles } from './study-files.ts';
 import type { StudyServerOptions } from './study-server-options.ts';
 import { StudyServer } from './study-server.ts';
@@ -71,6 +74,8 @@ export class OpenStudy {
       const own = { terms, initialAdapter, policyBytes, studySecret, officeKey, folder, serverLayers };
       server = StudyServer.open({ ...own, padsFolder: pads, makeEvidence, clock: systemClock, log, onCard });
       if (!server.isFinished) {
+        const plan = linearPlanOf(terms.recipe, initialAdapter);
+        if (plan) expectOptimiserMemory(terms, initialHeadOf(plan.task, initialAdapter)?.shape[1] ?? 0);
         if (terms.waitsForPads && pads === null) throw failureFor('pad-unusable', 'padsNeededToServe');
         for (const [hospital, { kind }] of await server.padShortages())
           log('pad-book-needed', { hospital, reason: kind });

@@ -49,6 +49,8 @@ export const sharedFailures = {
   studyFileUnreadable: '{{path}} ist nicht lesbar. Legen Sie die Studie erneut an.',
   padsNeededToServe:
     'Diese Studie braucht Schlüsselbücher. Erstellen Sie sie auf der Seite der Studie, und starten Sie dann den Server erneut.',
+  optimiserMemory:
+    'Bei {{labels}} Labels braucht die lineare Stufe dieser Studie mindestens {{needed, bytes}} Arbeitsspeicher, aber der Server kann nur {{memory, bytes}} nutzen. Geben Sie dem Server mehr Arbeitsspeicher, oder legen Sie die Studie mit einem kleineren Modell oder weniger Labels an.',
   engineCannotRun: 'Die Engine konnte dieses Modell nicht ausführen (technische Angabe: {{reason}}).',
   engineStopped: 'Die Engine wurde unerwartet beendet. Wählen Sie $t(controls.resume), um fortzufahren.',
   engineClosed: 'Die Engine wurde geschlossen.',

@@ -122,9 +122,13 @@ function keptCandidate(chosen: ReturnType<typeof bestHead>, unblended: FittedBle
   return { name: 'keywords' as const, headOnly: unblended, best: unblended };
 }
 
+/** Returns the head's weights, with the shape [labels, width]. */
+export const initialHeadOf = ({ headTensors }: Pick<LinearTask, 'headTensors'>, initial: NamedTensors) =>
+  headTensors.map((name) => initial.get(name)).find((one) => one?.shape.length === 2);
+
 export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsWords: boolean): Fit<LinearStage> {
   if (task.form !== undefined) return yield* extractorStage(task.form, initial);
-  const initialHead = task.headTensors.map((name) => initial.get(name)).find((one) => one?.shape.length === 2);
+  const initialHead = initialHeadOf(task, initial);
   const isDescribed = task.labels.map((label) => task.describedLabels?.includes(label) === true);
   const described =
     hasOptionalParts(task) && isDescribed.includes(true)

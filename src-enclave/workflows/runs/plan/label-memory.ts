@@ -6,7 +6,7 @@ import { bufferBytes } from '../../../common/base/memory.ts';
 import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
 import type { Recipe } from '../../../common/schemas/recipe.ts';
 import { formatBytes } from '../../../reports/format.ts';
-import { maxFittedWeights } from '../../../ml/training/linear/many-labels/sizes.ts';
+import { optimiserBytes } from '../../../ml/training/linear/many-labels/sizes.ts';
 
 type Model = {
   readonly head: { readonly kind: string; readonly classes?: number };
@@ -15,8 +15,6 @@ type Model = {
 
 /** An evaluation holds a logit, its copy and its probability as doubles. */
 const bytesPerScore = 3 * Float64Array.BYTES_PER_ELEMENT;
-/** L-BFGS holds twelve floats of history and five doubles for each weight. */
-const bytesPerWeight = 12 * Float32Array.BYTES_PER_ELEMENT + 5 * Float64Array.BYTES_PER_ELEMENT;
 
 /**
  * @param stage The linear stage if this computer runs its optimiser, which a hospital leaves to the server.
@@ -32,7 +30,7 @@ export function expectLabelMemory(
   const rows = Math.max(0, ...heldOut.map(({ length }) => length));
   const ofScores = bytesPerScore * rows * head.classes;
   const shape = { outputs: head.classes, width: config.hiddenSize, words: stage?.words === true };
-  const ofFit = stage && isForManyLabels(stage) ? bytesPerWeight * maxFittedWeights(shape) : 0;
+  const ofFit = stage && isForManyLabels(stage) ? optimiserBytes(shape) : 0;
   if (Math.max(ofScores, ofFit) <= memory) return;
   const [work, advice] =
     ofScores > ofFit

@@ -31,8 +31,13 @@ export const maxTermSums = (labels: number): number => maxVocabularySums(1) + ma
 type Shape = { readonly outputs: number; readonly width: number; readonly words: boolean };
 
 /** Returns the number of weights in all fits of the head and the three word models. */
-export const maxFittedWeights = ({ outputs, width, words }: Shape): number =>
+const maxFittedWeights = ({ outputs, width, words }: Shape): number =>
   (folds + 1) * (outputs * (width + 4) + (words ? 3 * maxSelectedTerms(outputs) : 0));
+
+/** L-BFGS holds twelve floats of history and five doubles for each weight. */
+const bytesPerWeight = 12 * Float32Array.BYTES_PER_ELEMENT + 5 * Float64Array.BYTES_PER_ELEMENT;
+
+export const optimiserBytes = (shape: Shape): number => bytesPerWeight * maxFittedWeights(shape);
 
 /** Returns an upper bound in bytes for any request or contribution, and for the word heads that the stage publishes. */
 export function maxSparseSumBytes(shape: Shape): number {
