@@ -5,6 +5,7 @@ import { classesOf, isTokenHead } from '../../ml/model/model-definition.ts';
 import { readingForInference } from '../runs/plan/choose-reading.ts';
 import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
 import { noteSeparator } from '../../common/schemas/datasets/patient-notes.ts';
+import { withoutSteps } from '../../common/schemas/results/decision.ts';
 import { listsTerms } from '../../ml/model/heads/word-head.ts';
 
 /** Returns the label names. If there are none, they are named `LABEL_0`, `LABEL_1` and so on, as in transformers. */
@@ -25,7 +26,7 @@ export function classifierFiles(trained: Trained): readonly ExportFile[] {
   const described = { ...sidecar, ...readingForInference(trained), labels: labelsOf(trained) };
   return [
     jsonFile('cloister.json', described.statements ? storedForStatements(described) : described),
-    ...(decision === null ? [] : [jsonFile('decision.json', decision)]),
+    ...(decision === null ? [] : [jsonFile('decision.json', withoutSteps(decision))]),
   ];
 }
 

@@ -4,6 +4,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { WordHead } from '../../../src-enclave/ml/model/heads/word-head.ts';
+import { exportAdapter } from '../../../src-enclave/workflows/export/export-adapter.ts';
+import { readDecision } from '../../../src-enclave/ml/model/adapters/decision-file.ts';
+import { fitDecision } from '../../../src-enclave/ml/tasks/single-label/decision.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { exportModel } from '../../../src-enclave/workflows/export/export-model.ts';
 import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
 import { sha256OfFile } from '../../../src-enclave/common/base/digest.ts';
@@ -150,4 +154,17 @@ it('warns when an adapter with the word features of an earlier release is export
   expect(await warningsOf(words)).toContain('word_head.safetensors was made by an earlier release');
   expect(await warningsOf({ ...words, chars: words })).toContain('can list the words of their letters');
   expect(await warningsOf({ ...words, chars: words, counting: 'scoped' })).not.toContain('Train the model again');
+});
+
+it('exports the thresholds for sensitivities, but not the counts that show single held-out rows', async () => {
+  const logits = Array.from({ length: 40 }, (_, row) => [0, row / 10 - 2]);
+  const truth = logits.map((_, row) => Number(row > 30 || row === 12));
+  const decision = expectDefined(fitDecision(logits, truth, ['no', 'yes']) ?? undefined, 'decision');
+  const adapter = await trainedModel('bert', { pooling: 'pooler', decision });
+  const peft = join(temporaryFolder(), 'out');
+  const card = { title: 'Findings', baseModel: 'bert', tags: [], introduction: [], sections: [] };
+  await exportAdapter({ adapter, out: peft, card }, emptyRecords());
+  for (const folder of [peft, await exported(adapter, { format: 'safetensors' })])
+    expect(readDecision(folder)).toEqual({ ...decision, finding: { ...decision.finding, steps: undefined } });
+  expect(readDecision(adapter)?.finding?.steps).toHaveLength(100);
 });

@@ -95,6 +95,13 @@ export function selectablePoints({ points, steps = [] }: Finding): readonly Oper
   );
 }
 
+/** Returns the decision for an export. Its `steps` would show the label and the score of single held-out rows. */
+export function withoutSteps(decision: Decision): Decision {
+  if (decision.finding === null) return decision;
+  const { steps: _steps, ...finding } = decision.finding;
+  return { ...decision, finding };
+}
+
 /** Describes how a user moved the threshold, for the metrics. The result is empty if it is the one that training chose. */
 export function thresholdMove({ threshold, fitted, movedToFind }: Finding): { movedToFind?: number; movedTo?: number } {
   if (movedToFind !== undefined) return { movedToFind };

@@ -11,9 +11,10 @@ import {
   weightsFileName,
   type AdapterContents,
 } from '../../../ml/model/adapters/revealing-files.ts';
-import { decisionFileName } from '../../../ml/model/adapters/decision-file.ts';
+import { decisionFileName, readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { hasTermsFile, hasWordPairs, wordFileName } from '../../../ml/model/adapters/word-file.ts';
 import { readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
+import { withoutSteps } from '../../../common/schemas/results/decision.ts';
 import { guaranteeOf, type Lineage, type Provenance } from '../../../common/schemas/results/provenance.ts';
 import { generatesText } from '../../../common/schemas/tasks/index.ts';
 import { migrateAdapterFiles } from '../../../migrations/adapter.ts';
@@ -71,5 +72,8 @@ export function filesToPassOn(
     existsSync(join(folder, name)),
   );
   const files = new Map(names.map((name) => [name, readFileSync(join(folder, name))]));
+  const decision = readDecision(folder);
+  if (decision?.finding?.steps)
+    files.set(decisionFileName, Buffer.from(`${JSON.stringify(withoutSteps(decision), null, 2)}\n`));
   return migrateAdapterFiles(files, sidecar, provenance);
 }
