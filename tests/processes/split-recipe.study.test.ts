@@ -19,6 +19,7 @@ it('publishes the linear stage first, and tells hospitals and office which model
   const flags = '--hospitals ash,birch,cedar --cut 1 --adapter prefix --rounds 3 --epochs 1 --results pooled';
   const { terms, hospitals, officeNews } = await recordStudy({ folder: temporaryFolder(), flags, rowsOf });
   const { events } = expectDefined(hospitals.get('ash'), 'ash');
+  expect(events.findLast(({ kind }) => kind === 'members')).toMatchObject({ awaited: [] });
   expect(new Set(events.flatMap((event) => (event.kind === 'server-step' ? event.round : [])))).toEqual(
     new Set([2, 3]),
   );

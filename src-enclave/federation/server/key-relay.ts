@@ -2,7 +2,7 @@
 // hospitals need not be online together. It cannot open a box, and hospitals check all that it sends (programs/hospital/key-exchange.ts).
 
 import { z } from 'zod';
-import { hasModel, remainingOf } from '../coordinators/coordinator-snapshot.ts';
+import { hasModel, remainingOf, type CoordinatorState } from '../coordinators/coordinator-snapshot.ts';
 import { keyGroupOf, type KeyGroup } from '../../common/schemas/study/members.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { encodeFrame } from '../../common/wire/federation-messages.ts';
@@ -40,7 +40,7 @@ type Listener = {
 
 type KeyRelayOptions = {
   readonly terms: StudyTerms;
-  readonly database: Pick<StudyDatabase, 'history'>;
+  readonly database: Pick<StudyDatabase, 'history' | 'hospitals'>;
   readonly rounds: Pick<DurableRounds, 'state' | 'isFinished'>;
   /** Absent on Flower, which has no counts. */
   readonly counts?: Pick<StudyCounts, 'validates' | 'hasSumsAhead'>;
@@ -124,9 +124,17 @@ export class KeyRelay {
     return new Map(keys.map(({ hospital, seal }) => [hospital, this.#listeners.get(hospital)?.seal ?? seal]));
   }
 
+  /** Returns which hospitals train and which have left. The rounds of a split study know only the server. */
+  #members(): Pick<CoordinatorState, 'participants' | 'left' | 'quorum'> {
+    const { terms, rounds, database } = this.#options;
+    if (terms.recipe.federation.mode !== 'split') return rounds.state;
+    const left = database.hospitals().flatMap(({ hospital, hasWithdrawn }) => (hasWithdrawn ? hospital : []));
+    return { participants: terms.hospitals, left, quorum: terms.minimumHospitals };
+  }
+
   /** Returns the hospitals that can pass the secret on, except those that the study no longer waits for. */
   #holders(group: KeyGroup): readonly string[] {
-    const { left, steering } = this.#options.rounds.state;
+    const [{ left }, { steering }] = [this.#members(), this.#options.rounds.state];
     const served = new Set(this.#kept[group.name].boxes.map(({ to }) => to));
     const gone = new Set([...left, ...steering.excused.filter((hospital) => !this.#listeners.has(hospital))]);
     return [...this.#seals(group)].flatMap(([name, seal]) => (served.has(seal) && !gone.has(name) ? name : []));
@@ -146,11 +154,12 @@ export class KeyRelay {
 
   #updateGroup(group: KeyGroup): void {
     const { rounds, counts, send } = this.#options;
-    const { round, quorum, left } = rounds.state;
+    const members = this.#members();
+    const [{ round }, { quorum, left }] = [rounds.state, members];
     const [{ keys }, { boxes, wanted }] = [this.#kept[group.name], this.#secret(group)];
     const boxOf = new Map(boxes.map((box) => [box.to, box]));
     const hasSums = counts?.hasSumsAhead(group) ?? !rounds.isFinished;
-    const remaining = remainingOf(rounds.state).length;
+    const remaining = remainingOf(members).length;
     for (const [hospital, listener] of this.#listeners) {
       if (listener.group.name !== group.name) continue;
       const [box, isOver] = [boxOf.get(listener.seal) ?? null, !hasSums || left.includes(hospital)];

@@ -167,11 +167,18 @@ class HospitalRun {
     signal: AbortSignal,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
     const terms = decodeTerms(this.#invitation.terms);
+    if (terms.mode === 'split') return yield* this.#withHiddenStates(terms, transport, signal);
+    return yield* this.#inRounds(yield* this.#beforeTraining(transport, signal), signal);
+  }
+
+  /** Exchanges keys, and takes part in any feasibility count. */
+  async *#beforeTraining(
+    transport: Transport,
+    signal: AbortSignal,
+  ): AsyncGenerator<ParticipantEvent<CountEvent>, KeyedLink, void> {
     const link = await this.#exchangeKeys(transport, signal);
     yield* this.#counts.beforeTraining(link, signal);
-    return yield* terms.mode === 'split'
-      ? this.#withHiddenStates(terms, link.transport, signal)
-      : this.#inRounds(link, signal);
+    return link;
   }
 
   /** Runs the protocol to completion, reconnecting when the connection drops. */
@@ -282,11 +289,12 @@ class HospitalRun {
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);
     const { key, madeFor } = await cutInputs(path, this.#folder.device.privateKey, hash, this.#model);
-    // Remove stale hidden states here and on the server first, because computing new ones may take hours.
+    // Remove stale hidden states here and on the server first, because the key exchange and computing new ones may take hours.
     if (await CutFolder.isStale(path, madeFor)) {
       await removeParts(path);
       yield* takeBack(transport, hash, signal);
     }
+    const link = yield* this.#beforeTraining(transport, signal);
     const prepare = async function* (this: HospitalRun): AsyncGenerator<SplitEvent, CutFolder, void> {
       const folder = await CutFolder.open(path, key, madeFor);
       await this.#gate.expectAllowed(clear('hidden-states'));
@@ -308,7 +316,7 @@ class HospitalRun {
       {
         hospital: this.#invitation.hospital,
         keepsModel,
-        transport,
+        transport: link.transport,
         termsHash: hash,
         expectedShapes: adapterShapes(this.#model),
         deltas: this.#result.deltas,

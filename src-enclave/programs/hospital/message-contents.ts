@@ -6,6 +6,7 @@ import type { CountTopic } from '../../common/schemas/study/count-terms.ts';
 import type { Disclosure, DisclosureKind } from '../../common/schemas/study/disclosures.ts';
 import { countFrameBody, countMessageSchema, type CountMessage } from '../../common/wire/count-messages.ts';
 import { federationMessageSchema, messageIn, type FederationMessage } from '../../common/wire/federation-messages.ts';
+import { keyMessageIn } from '../../common/wire/key-messages.ts';
 import { isAboutWords } from '../../common/wire/linear-sums.ts';
 import { noStatesKey, splitMessageSchema, type CutText, type SplitMessage } from '../../common/wire/split-messages.ts';
 import { readFrameHeader } from '../../common/wire/tensor-frame.ts';
@@ -236,7 +237,7 @@ function replyIn({ message, hasTensors }: Declared<FederationMessage>): Reply | 
 export function readOutgoingFrame(frame: Uint8Array, context: FrameContext): OutgoingFrame | null {
   const ofCounts = countFrameBody(frame);
   if (ofCounts !== null) return declaredIn(counts, countMessageSchema, ofCounts, context);
-  if (context.isSplit) {
+  if (context.isSplit && keyMessageIn(frame) === null) {
     const read = declaredIn(split, splitMessageSchema, frame, context);
     return read?.message.kind === 'offer' ? { ...read, offeredKey: Buffer.from(read.message.key, 'base64') } : read;
   }

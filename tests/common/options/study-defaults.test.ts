@@ -78,7 +78,7 @@ describe('a study', () => {
   ])('with "%s" gets every default that is possible', async (line, protections) => {
     const terms = await study(line);
     expect(protectionsOf(terms)).toBe(protections);
-    expect(terms.ownKeys === true).toBe(protections.includes('secure'));
+    expect(terms.ownKeys === true).toBe(/secure|split pooled/.test(protections));
     expect(declinedSentence(terms)).toBeUndefined();
   });
 

@@ -11,7 +11,7 @@ import { isSignedByMember, membershipOf, signAsMember } from '../../../src-encla
 import { membersCodeFlag } from '../../../src-enclave/programs/cli/study/join-members.ts';
 import { keyExchanger } from '../../../src-enclave/programs/hospital/key-exchange.ts';
 import { membersCode } from '../../../src-enclave/common/schemas/study/key-code.ts';
-import type { MembersView } from '../../../src-enclave/common/schemas/study/members.ts';
+import { keyGroupOf, type MembersView } from '../../../src-enclave/common/schemas/study/members.ts';
 import { encodeFrame } from '../../../src-enclave/common/wire/federation-messages.ts';
 import { keyMessageIn, type KeyMessage } from '../../../src-enclave/common/wire/key-messages.ts';
 import type { Membership } from '../../../src-enclave/common/wire/masked-steps.ts';
@@ -91,7 +91,7 @@ function openStudy(change: TermsChange = {}) {
     for (const { leave } of all) leave();
     return { code: expectDefined(all[0]?.views[0], 'view').code, first: expectDefined(first, 'first') };
   }
-  return { terms, rounds, folders, connect, found, relay: () => relay, restart: () => (relay = openRelay()) };
+  return { terms, rounds, database, folders, connect, found, relay: () => relay, restart: () => (relay = openRelay()) };
 }
 
 it('hospitals see one code, and share a secret and keys that the office does not have', async () => {
@@ -200,6 +200,34 @@ it('nobody waits for keys after too many have left, or after the end', async () 
   rounds.isFinished = true;
   const birch = await connect('birch').keys();
   expect([birch, membershipOf(office, 'birch')].some((signer) => accepts(birch, 'birch', signer))).toBe(false);
+});
+
+const split: TermsChange = {
+  recipe: { split: { cut: 1, format: 'fp32', noise: 0 } },
+  aggregation: 'fedavg',
+  minimumHospitals: 2,
+  counts: { results: 'pooled' },
+};
+
+it('the hospitals of a split study agree on a secret, and do not wait for those that have left', async () => {
+  const { connect, database, relay } = openStudy(split);
+  const [ash, birch] = [connect('ash'), connect('birch')];
+  expect((await ash.keys()).shared).toBe((await birch.keys()).shared);
+  for (const { leave } of [ash, birch]) leave();
+  const cedar = connect('cedar');
+  await cedar.idle();
+  database.nameHospitals(three);
+  database.withdraw('ash', true);
+  expect(relay().awaited()).toEqual(['birch']);
+  database.withdraw('birch', true);
+  relay().recheck();
+  expect(await cedar.failure).toEqual(refusalOf('study-too-small'));
+});
+
+it('a hospital that trains alone has no code, although its validators have one', () => {
+  const counts = { results: 'pooled', validators: ['birch', 'cedar'] } satisfies TermsChange['counts'];
+  const terms = toyTerms({ ...split, hospitals: ['ash'], minimumHospitals: 1, counts, ownKeys: true });
+  expect([keyGroupOf(terms, 'ash'), keyGroupOf(terms, 'birch', true)?.name]).toEqual([null, 'validation']);
 });
 
 type Forge = (hospital: string, issuer?: typeof office) => OwnKeys;

@@ -14,7 +14,8 @@ export type KeyGroup = SumRule & { readonly name: 'training' | 'validation'; rea
 
 /** Returns the hospital's group, or null if the study office issues the keys or the hospital is in no sum. */
 export function keyGroupOf(terms: StudyTerms, hospital: string, validates = false): KeyGroup | null {
-  if (!terms.ownKeys || (validates && countsAlone(terms, 'validation', hospital))) return null;
+  const isAlone = validates ? countsAlone(terms, 'validation', hospital) : terms.hospitals.length < 2;
+  if (!terms.ownKeys || isAlone) return null;
   if (validates) return { name: 'validation', named: namedFor(terms, 'validation'), ...sumRule(terms, 'validation') };
   const { fewest, only } = sumRule(terms, 'training');
   const ofCounts = terms.counts?.feasibility ? minContributors(terms, 'feasibility') : fewest;

@@ -38,7 +38,10 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   const needsAll = isUnattestedAndNeedsAll(terms);
   return given([
     (hasSums || hasCountSums) && sentence(terms.ownKeys ? 'contributors.ownKeys' : 'contributors.office'),
-    hasSums && terms.ownKeys && !needsAllHospitals(terms) && sentence('contributors.laterKeys'),
+    (hasSums || (trains && hasCountSums)) &&
+      terms.ownKeys &&
+      !needsAllHospitals(terms) &&
+      sentence('contributors.laterKeys'),
     hasSums && mode === 'steps' && required && sentence('contributors.noise'),
     ((hasSums && mode === 'rounds' && isSecure && !needsAll) || (hasCountSums && !terms.unattested)) &&
       sentence(terms.ownKeys ? 'contributors.member' : 'contributors.invitation'),

@@ -33,7 +33,7 @@ import {
   getsDefaultEpsilon,
 } from './default-epsilon.ts';
 import { adapterOptions, trainingOptions } from '../../../common/options/table.ts';
-import { countTermsOf } from '../../../common/schemas/study/count-terms.ts';
+import { countTermsOf, countTopics, namedFor } from '../../../common/schemas/study/count-terms.ts';
 import { withGivenFlags } from '../../../workflows/studies/given-adapter.ts';
 import type { FederationOptions } from '../../../ml/recipe/facts.ts';
 import type { Proposal } from '../../../ml/training/federated/recommend-mode.ts';
@@ -279,7 +279,10 @@ export async function planStudy(
   const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
   const isTimed = cut === null && (together === 'steps' || !('flower' in study));
   const measured = deadline === null && isTimed && { deadlineFactor };
-  const keys = isSecure(recipe.federation?.aggregation ?? 'fedavg') && { ownKeys: true as const };
+  // Without secure aggregation of updates, an office that poses as the other hospitals can read an update whoever makes the keys. A split
+  // study has no updates, so own keys protect its pooled counts.
+  const poolsSplitCounts = cut !== null && countTopics.some((topic) => namedFor(study, topic).length > 1);
+  const keys = (isSecure(recipe.federation?.aggregation ?? 'fedavg') || poolsSplitCounts) && { ownKeys: true as const };
   return {
     choices: {
       ...study,
