@@ -21,11 +21,12 @@ export type ReadContext = {
 
 export type Records = AsyncGenerator<SourceRecord, void, undefined>;
 
-/** Returns a context for a preliminary pass, which reports neither progress nor notes. */
+/** Returns a context for a preliminary pass, which reports no progress, notes or decisions. */
 export const quietly = (context: ReadContext, sampleBytes = context.sampleBytes): ReadContext => ({
   ...context,
   sampleBytes,
   progress: context.progress.unseen(),
+  consent: undefined,
   log: new RowLog('skip', Infinity),
 });
 

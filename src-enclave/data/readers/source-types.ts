@@ -186,6 +186,8 @@ export type ConsentObserver = {
   addRecord(record: SourceRecord, row: number): void;
   /** Receives a row of a folder's table whose letter is missing or has no text. */
   addWithoutLetter?(fields: SourceRecord['fields']): void;
+  /** Receives a hidden row of a workbook, which is skipped. */
+  addHidden?(record: SourceRecord): void;
   /** Receives the number of rows of a folder's table that cannot be read. */
   addUnreadableRows?(count: number): void;
   /** Receives the Consent and Patient resources of a FHIR export, among others, before the first record. */

@@ -14,6 +14,8 @@ export const consentReadingFailures = {
     'Die Zuordnung der Einwilligungen wurde nicht bestätigt, daher wurde nichts geändert. Bestätigen Sie sie zuerst.',
   consentDoubted:
     '{{doubt}} Es wurde nichts geändert. Wenn das beabsichtigt ist, kreuzen Sie $t(controls.confirmDoubts) an.',
+  consentDoubtedInFile:
+    '{{doubt}} Es wurde keine Zeile verwendet. Um die Datei unverändert zu verwenden, importieren Sie sie als Datensatz, und bestätigen Sie dort die Warnung.',
   consentKindNeeded: '{{doubt}} Es wurde nichts geändert.',
   consentListNeedsIds:
     'Eine Patientenliste erfordert eine Spalte mit der Patienten-ID. Wählen Sie diese Spalte, oder entfernen Sie die Liste.',

@@ -107,6 +107,8 @@ export const consentReading = {
     'column-missing': 'Der Datei fehlt die Einwilligungsspalte „{{column}}“, daher zeigt sie nicht, wer abgelehnt hat.',
     unreadable:
       'Unlesbare Zeilen, in denen eine Einwilligung oder eine Ablehnung stehen kann: {{lines}}. Korrigieren Sie den Export, damit keine Ablehnung übersehen wird.',
+    'hidden-refusals':
+      'Ausgeblendete Zeilen ohne Patienten-ID, in denen eine Ablehnung stehen kann: {{lines}}. Blenden Sie diese Zeilen in der Arbeitsmappe ein, damit Cloister die betroffenen Texte findet.',
     unattributed:
       'FHIR-Consent-Ressourcen, deren Patient im Export fehlt oder ungewiss ist: {{resources}}. Eine solche Ablehnung erreicht ihren Patienten möglicherweise nicht, und eine solche Einwilligung wird nicht angewendet.',
   },

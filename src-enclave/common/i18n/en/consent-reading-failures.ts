@@ -23,6 +23,8 @@ export const consentReadingFailures = {
     'The reading of the patients’ consent has not been confirmed, so nothing was changed. Confirm it first.',
   consentDoubted: '{{doubt}} Nothing was changed. If this is intended, tick $t(controls.confirmDoubts)',
   consentDoubted_terminal: '{{doubt}} Nothing was changed. If this is intended, add --confirm-doubts.',
+  consentDoubtedInFile:
+    '{{doubt}} No row was used. To use the file as it is, import it as a dataset, and confirm the warning there.',
   consentKindNeeded: '{{doubt}} Nothing was changed.',
   consentListNeedsIds: 'A list of patients needs a column with the patient ID. Choose that column, or remove the list.',
   consentListUnreadable: 'The list {{name}} cannot be read. Check its path and its permissions.',

@@ -95,6 +95,8 @@ export const consentReading = {
     'column-missing': 'The file lacks the consent column “{{column}}”, so it cannot show who has refused.',
     unreadable:
       'A consent or a refusal may be in lines that cannot be read: {{lines}}. Correct the export, so that no refusal is missed.',
+    'hidden-refusals':
+      'Hidden rows that have no patient ID and may hold a refusal: {{lines}}. Show these rows in the workbook, so that Cloister can find the letters that they concern.',
     unattributed:
       'FHIR Consent resources whose patient is missing from the export or uncertain: {{resources}}. Such a refusal may not reach its patient, and such a consent is not applied.',
   },

@@ -5,6 +5,7 @@
 //   3: A FHIR document is left out if another one replaces it, or if a Bundle with other entries deletes it.
 //   4: Uncoded multi-label rows are left out, `asthma=1` is an answer about a label, and labels that differ only in case are refused.
 //      A scan with a stamp is left out, and raw HL7 messages and emails are refused.
+//      A document is left out if its row in the folder's table is hidden.
 
 import { z } from 'zod';
 

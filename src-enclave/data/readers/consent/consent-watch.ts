@@ -3,11 +3,13 @@
 
 import { consentHeadingOf, isFormStatusHeading } from '../../../common/schemas/datasets/consent-headings.ts';
 import {
+  type ConsentFindings,
   type ConsentReading,
   type ConsentValue,
   isNewValue,
   unansweredIn,
 } from '../../../common/schemas/datasets/consent-reading.ts';
+import { isOfRedcap } from '../../../common/schemas/datasets/redcap-keys.ts';
 import { fhirRefusals } from '../../../common/schemas/datasets/refusals.ts';
 import { normalisedKey } from '../../../security/storage/person-key.ts';
 import { isMissingId } from '../../rows/leakage/likely-patients.ts';
@@ -65,6 +67,9 @@ export class ConsentWatch implements ConsentObserver {
   readonly #resources: FhirConsents;
   readonly #fhirKinds: ConsentReading['fhirKinds'];
   #unreadableRows = 0;
+  /** The number of hidden rows that have no patient ID, and a decision other than a consent. */
+  #hiddenRefusals = 0;
+  #isOfRedcap = false;
   #fhir: ReturnType<FhirConsents['result']> | null = null;
   readonly #ofFhirPatient = new Map<string, FhirDecision>();
   /** The FHIR documents outside the periods of their patient's consent, or with a linked Patient who has not consented. */
@@ -127,6 +132,19 @@ export class ConsentWatch implements ConsentObserver {
     if (this.patientIdOf(record) !== '') this.addRecord(record, -1);
   }
 
+  /** A row may be hidden because it is void, so it can leave its patient out, but cannot admit them. */
+  addHidden(record: SourceRecord): void {
+    this.#recognise(record);
+    // REDCap leaves a field empty in the rows of all other forms.
+    const fields = this.#isOfRedcap ? new Map([...record.fields].filter(([, cell]) => cell !== '')) : record.fields;
+    const found = this.columns
+      .flatMap((cells) => cells.read([fields]).map((one) => [cells.given.column, one] as const))
+      .filter(([, { decision }]) => decision !== 'consented');
+    const patientId = this.patientIdOf(record);
+    if (!isMissingId(patientId)) for (const [column, decision] of found) this.#of(column).add(decision, patientId);
+    else if (found.length > 0) this.#hiddenRefusals++;
+  }
+
   addUnreadableRows(count: number): void {
     this.#unreadableRows += count;
   }
@@ -138,6 +156,16 @@ export class ConsentWatch implements ConsentObserver {
   unreadableLines(rowErrors: number): number {
     const hasPatientColumns = this.#patientColumn !== null && this.columns.length > 0;
     return Math.max(hasPatientColumns ? rowErrors + this.#unreadableRows : 0, this.fhir.unreadable);
+  }
+
+  /**
+   * Returns what the source says, or may say, that cannot be applied.
+   * @param hasStoredLetters True if earlier files may have brought the source's letters.
+   */
+  doubts(hasStoredLetters = false): ConsentFindings['doubts'] {
+    // A decision without a patient ID concerns only its own letter, unless its row is one form of a REDCap record.
+    const lines = hasStoredLetters || this.#isOfRedcap ? this.#hiddenRefusals : 0;
+    return lines > 0 ? [{ kind: 'hidden-refusals', lines }] : [];
   }
 
   patientIdOf({ fields }: SourceRecord): string {
@@ -222,6 +250,7 @@ export class ConsentWatch implements ConsentObserver {
   #recognise({ fields, groups }: SourceRecord): void {
     const all = [...fields.keys()];
     if (all.every((column) => this.#headings.has(column))) return;
+    this.#isOfRedcap ||= isOfRedcap(all);
     const headings = all.filter((column) => !isAmong(column, this.#ignored));
     const added = headings.filter((column) => !this.#headings.has(column));
     for (const column of all) this.#headings.add(column);

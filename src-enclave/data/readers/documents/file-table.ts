@@ -16,7 +16,7 @@ import { ReadProgress } from '../read-progress.ts';
 import { RowLog } from '../row-log.ts';
 import { formatCount, invalid } from '../source-failure.ts';
 import { realPathOf } from '../source-file.ts';
-import type { ReadOptions, SourceNote } from '../source-types.ts';
+import type { ConsentObserver, ReadOptions, SourceNote } from '../source-types.ts';
 import { unreadFilesNote } from '../tables/table-parts.ts';
 
 type Row = ReadonlyMap<string, string>;
@@ -25,6 +25,9 @@ export type FileTable = {
   readonly byFile: ReadonlyMap<string, Row>;
   /** The rows that name no document of the folder. */
   readonly others: readonly Row[];
+  readonly hiddenRows: readonly Row[];
+  /** The documents that only a hidden row names. */
+  readonly hiddenFiles: ReadonlySet<string>;
   readonly unreadableRows: number;
 };
 
@@ -32,6 +35,7 @@ type Table = {
   readonly name: string;
   readonly paths: readonly string[];
   readonly rows: readonly Row[];
+  readonly hiddenRows: readonly Row[];
   readonly log: RowLog;
 };
 
@@ -57,13 +61,23 @@ async function readTable(parts: readonly (ProbedFile & { readonly path: string }
   const name = names.join(' + ') + (parts.length > 3 ? ' + …' : '');
   const [rows, log] = [new Array<Row>(), new RowLog('skip')];
   const progress = new ReadProgress({}, () => 0);
-  const context = { options: { hiddenRows: options.hiddenRows }, log, progress, sampleBytes: Infinity };
+  const keep = (list: Row[], row: Row): void => {
+    if (list.push(row) > maximumJoinRows) throw invalid('tooManyRows', { name, limit: maximumJoinRows });
+  };
+  const hiddenRows: Row[] = [];
+  const consent: ConsentObserver = {
+    addRecord() {},
+    addResource() {},
+    needs: () => false,
+    addHidden: ({ fields }) => keep(hiddenRows, fields),
+  };
+  const context = { options: { hiddenRows: options.hiddenRows }, log, progress, consent, sampleBytes: Infinity };
   for (const part of parts)
     for await (const { fields } of readProbed(part, context)) {
       log.countJoinedRow();
-      if (rows.push(fields) > maximumJoinRows) throw invalid('tooManyRows', { name, limit: maximumJoinRows });
+      keep(rows, fields);
     }
-  return { name, paths: parts.map(({ path }) => path), rows, log };
+  return { name, paths: parts.map(({ path }) => path), rows, hiddenRows, log };
 }
 
 /** Files whose names differ only in their numbers (labels.csv, labels_2.csv) and that have the same columns are the parts of one table. */
@@ -114,7 +128,7 @@ function certainOf(candidates: readonly Candidate[]): Candidate | undefined {
 }
 
 /** @throws Failure data-invalid if two rows name the same file, or if over 1% of the rows cannot be read. */
-function joined({ table, column, rows, hasRepeats, matches }: Candidate): FileTable {
+function joined({ table, column, rows, hasRepeats, matches }: Candidate, names: FileNames): FileTable {
   if (hasRepeats) throw invalid('fileListedTwice', { name: table.name, column });
   table.log.finish();
   // A column without file names may be the patient ID, after which the files are named.
@@ -122,9 +136,12 @@ function joined({ table, column, rows, hasRepeats, matches }: Candidate): FileTa
   const cellsOf = (row: Row): Row =>
     new Map([...row].flatMap(([name, value]) => (isKept(name) ? [[own.has(name) ? `${name} (2)` : name, value]] : [])));
   const used = new Set(rows.values());
+  const hidden = table.hiddenRows.flatMap((row) => names.find(row.get(column) ?? '')?.files ?? []);
   return {
     byFile: new Map([...rows].map(([file, row]) => [file, cellsOf(row)])),
     others: table.rows.filter((row) => !used.has(row)).map(cellsOf),
+    hiddenRows: table.hiddenRows.map(cellsOf),
+    hiddenFiles: new Set(hidden.filter((file) => !rows.has(file))),
     unreadableRows: table.log.summary(true).rowErrors,
   };
 }
@@ -175,7 +192,7 @@ export async function findFileTable(
   const listed = `Its column "${column}" names ${formatCount(rows.size)} of the ${formatCount(letters.length)} documents.`;
   const note = noteOf('file-table', { file: table.name, count: rows.size }, listed);
   return {
-    table: joined(chosen),
+    table: joined(chosen, names),
     join: { columns, chosen: offered(chosen), isOpen: false },
     notes: [note, ...table.log.summary(true).notes, ...unread],
   };

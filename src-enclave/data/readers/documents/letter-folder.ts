@@ -73,12 +73,19 @@ export async function* readLetterFolder(
   const hasFolders = letters.some((path) => path.includes('/'));
   const reader = new DocumentReader(context.options.readerVersion);
   const withoutLetter = new Map(table?.byFile);
+  // Without the cells of its row, a document would have no patient, so no refusal could reach it.
+  const hiddenFiles = (context.options.readerVersion ?? Infinity) >= 4 ? table?.hiddenFiles : undefined;
   let sampled = 0;
   try {
     for (const [index, path] of letters.entries()) {
       if (sampled > context.sampleBytes) return;
       context.progress.check();
       const file = await openSourceFile(join(root, path));
+      if (hiddenFiles?.has(path)) {
+        context.log.skipRow();
+        context.progress.advance(file.sizeBytes);
+        continue;
+      }
       // Files are often named after the patient, so messages use a number if the name is not safe to show.
       const name = isSafeToQuote(basename(path))
         ? basename(path)
@@ -118,6 +125,7 @@ export async function* readLetterFolder(
     // A refusal counts even if its own letter is missing, empty or a scan.
     for (const fields of [...withoutLetter.values(), ...(table?.others ?? [])])
       context.consent?.addWithoutLetter?.(fields);
+    for (const fields of table?.hiddenRows ?? []) context.consent?.addHidden?.({ file: '', line: 0, fields });
     context.consent?.addUnreadableRows?.(table?.unreadableRows ?? 0);
   } finally {
     await reader.close();

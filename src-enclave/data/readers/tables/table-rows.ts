@@ -65,6 +65,12 @@ export class TableRows {
     yield* this.#pass(this.#judge(record));
   }
 
+  /** Returns a hidden record as a row, although `take` skips it. Null if it is a title or a header. */
+  hiddenRow(record: TableRecord): SourceRecord | null {
+    const { hasHeader, startLine } = this.#layout;
+    return (hasHeader && record.line <= startLine) || this.#isHeader(record.cells) ? null : this.#rowOf(record);
+  }
+
   /** Rejects a row that was found to be bad before parsing. */
   *reject(line: number, kind: RowErrorKind, wrong: string): Generator<SourceRecord, void, undefined> {
     yield* this.#pass([...this.#settle(), { line, kind, wrong }]);

@@ -150,6 +150,10 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
           const isTaken = record.isHidden === true && context.options.hiddenRows === 'read';
           if (isTaken) context.log.note('hidden-rows-read');
           if (isTaken || record.isHidden !== true) shownRows++;
+          else {
+            const hidden = rows.hiddenRow(shifted(record));
+            if (hidden !== null) context.consent?.addHidden?.(hidden);
+          }
           yield* rows.take(shifted(isTaken ? { ...record, isHidden: false } : record));
         }
         progress();

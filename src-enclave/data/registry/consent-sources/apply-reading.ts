@@ -30,6 +30,7 @@ export type ScannedFile = {
   readonly date: string | undefined;
   /** The request without the file's own decisions. */
   readonly request: RegisterRequest;
+  readonly hasStoredLetters: boolean;
   /** True if the dataset already has letters that may be used only with each patient's consent. */
   readonly hasStoredUnderConsent: boolean;
   readonly refusedLetters: KeptConsent['refusedLetters'];

@@ -55,7 +55,7 @@ export function countsOf(
 }
 
 export function doubtsAbout(
-  { scan: { watch, letters, unreadableRows } }: ScannedFile,
+  { scan: { watch, letters, unreadableRows }, hasStoredLetters }: ScannedFile,
   { reading, plan }: AppliedReading,
 ): ConsentFindings['doubts'] {
   const resources = reading.fhir ? watch.fhir.unattributed : 0;
@@ -63,6 +63,7 @@ export function doubtsAbout(
   const lines = watch.unreadableLines(unreadableRows);
   return [
     ...(lines > 0 ? [{ kind: 'unreadable', lines } as const] : []),
+    ...watch.doubts(hasStoredLetters),
     ...plan.effect.doubts,
     ...missing.map(({ given }) => ({ kind: 'column-missing', column: given.column }) as const),
     ...(resources > 0 ? [{ kind: 'unattributed', resources } as const] : []),

@@ -152,13 +152,14 @@ async function scanFile(
       rows: () => rowsIn(vault, question, { signal: controls.signal }),
     },
   };
-  const hasStoredUnderConsent = question.isIndividual === true && datasets.find(dataset, null) !== null;
+  const hasStoredLetters = datasets.find(dataset, null) !== null;
   return {
     scan,
     lists,
     request,
     hasPatientIds,
-    hasStoredUnderConsent,
+    hasStoredLetters,
+    hasStoredUnderConsent: hasStoredLetters && question.isIndividual === true,
     refusedLetters: kept.refusedLetters,
     nowMs,
     fileName: basename(path),

@@ -2,6 +2,7 @@
 // row without a text. The decisions are read as an import reads them, but nothing is stored.
 
 import { basename } from 'node:path';
+import { doubtSentence } from '../../../common/i18n/consent-reading-messages.ts';
 import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
 import type { ConsentAnswer } from '../../../common/schemas/datasets/consent-reading.ts';
 import { OpenQuestion } from '../../../common/schemas/datasets/file-questions.ts';
@@ -68,6 +69,12 @@ function expectAllRead(watch: ConsentWatch, rowErrors: number, path: string): vo
   if (resources > 0) throw failureFor('data-invalid', 'refusalUnattributed', { name, resources });
 }
 
+/** @throws Failure data-invalid if the file says something that cannot be applied. Only an import can confirm that. */
+function expectNoDoubt(watch: ConsentWatch): void {
+  const [doubt] = watch.doubts();
+  if (doubt !== undefined) throw failureFor('data-invalid', 'consentDoubtedInFile', { doubt: doubtSentence(doubt) });
+}
+
 /** @throws Failure option-invalid if the user must answer a question first, data-invalid, and those of `readRecords`. */
 export async function screenFile(
   file: PlainFile,
@@ -100,6 +107,7 @@ export async function screenFile(
     expectAnswered(consent, path);
     watches.push(consent);
   }
+  expectNoDoubt(watches[0] ?? sources);
   const refusedRows = new Set<number>();
   return {
     idColumns: named === undefined ? found.map(({ name }) => name) : [named],

@@ -1,0 +1,55 @@
+// Tests the refusals that are not in a visible cell under a heading of consent, for an import, an added file and a plain file.
+
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
+import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
+import { csvFields, changingSite } from '../../support/changing-site.ts';
+import { formattedWorkbook } from '../../support/formatted-workbook.ts';
+import { letter, letterFile, letters, type Letter } from '../../support/growing-dataset.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { fieldsIn, write } from '../readers/reading.ts';
+
+const accepted = { consent: { acceptsProposal: true } };
+
+async function loadPlain(data: string, flags: Readonly<Record<string, string>> = {}) {
+  const given = { data, task: 'classification', text: 'note', label: 'ward', ...flags };
+  return await loadChosenData(parseTrainOptions(given, { cores: 1, storeRoot: '' }));
+}
+
+function filtered(shown: readonly Letter[], hidden: readonly Letter[], folder = temporaryFolder()): string {
+  const rows = [...shown.map((row) => Object.values(row)), ...hidden.map((row) => ({ hidden: Object.values(row) }))];
+  return write(folder, 'table.xlsx', formattedWorkbook([Object.keys(shown[0] ?? {}), ...rows]));
+}
+
+it('applies a refusal in a hidden row to the patient’s other letters, but not a consent', async () => {
+  const shown = [letter(0, { consent: 'yes' }), letter(1, { consent: '' }), ...letters(2, 30, { consent: 'yes' })];
+  const path = filtered(shown, [letter(40, { consent: 'no' }), letter(41, { consent: 'yes' })]);
+  expect((await loadPlain(path)).leftOut).toMatchObject({ refused: 2 });
+  expect(await (await changingSite(path, { ...csvFields, ...accepted })).rows()).toHaveLength(29);
+  const site = await changingSite(letterFile(letters(0, 30)));
+  await expect(site.add(path)).rejects.toThrow('--accept-consent');
+  await site.add(path, accepted);
+  expect(await site.versionsWith(letter(0)['note'])).toEqual([]);
+});
+
+it('stops at a hidden refusal without a patient ID if its letter may be stored, or in another row', async () => {
+  const fields = { columns: { note: 'text', ward: 'answer' }, recordId: 'note_id' } as const;
+  const site = await changingSite(letterFile(letters(0, 30)), fields);
+  const path = filtered(letters(1, 30, { consent: 'yes' }), [letter(0, { consent: 'no' })]);
+  await expect(site.add(path, accepted)).rejects.toThrow('Hidden rows that have no patient ID');
+  const forms = letters(0, 30, { redcap_event_name: 'visit', consent: '1' });
+  const redcap = filtered(forms, [{ ...forms[0], patient: '', consent: '0' }]);
+  await expect(loadPlain(redcap)).rejects.toThrow('Hidden rows that have no patient ID');
+});
+
+it('leaves out a document whose row in the folder’s table is hidden, and applies that row’s refusal', async () => {
+  const folder = join(temporaryFolder(), 'letters');
+  const rows = [...letters(0, 30), letter(40)].map(({ note = '', patient = '', ward = '' }, at) => {
+    write(folder, `${at}.txt`, note);
+    return { file: `${at}.txt`, patient, ward, opt_out: at === 30 ? 'yes' : 'no' };
+  });
+  filtered(rows.slice(0, 30), rows.slice(30), folder);
+  expect(await fieldsIn(folder)).toHaveLength(30);
+  expect((await loadPlain(folder, { text: 'text' })).leftOut).toMatchObject({ refused: 1 });
+});
