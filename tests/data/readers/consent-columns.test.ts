@@ -1,7 +1,7 @@
 // Tests which columns raise the question of consent, which of their values are filled in, and how their dates are read.
 
 import { expect, it } from 'vitest';
-import { consentHeadingOf } from '../../../src-enclave/common/schemas/datasets/consent-headings.ts';
+import { consentHeadingOf, mayStateRefusal } from '../../../src-enclave/common/schemas/datasets/consent-headings.ts';
 import type { ConsentColumn } from '../../../src-enclave/common/schemas/datasets/consent-reading.ts';
 import { meaningProposer } from '../../../src-enclave/data/readers/consent/consent-columns.ts';
 import { type CellOptions, ConsentCells } from '../../../src-enclave/data/readers/consent/consent-cells.ts';
@@ -99,6 +99,30 @@ it.each([
   ['withdrawal_status', 'No further use'],
 ])('has no meaning under %s for “%s”', (heading, cell) => {
   expect(meaningProposer(heading)(cell)).toBeNull();
+});
+
+it.each([
+  ['status', 'withdrawn', true],
+  ['status', 'Declined', true],
+  ['flag', 'OPTED_OUT', true],
+  ['Bemerkung', 'Widerruf am 03.05.2026', true],
+  ['Bemerkung', 'Einwilligung zurückgezogen', true],
+  ['remark', 'Patient withdrew consent.', true],
+  ['DSDECOD', 'WITHDRAWAL BY SUBJECT', true],
+  ['action', 'no consent', true],
+  ['status', 'drug withdrawn', false],
+  ['status', 'not withdrawn', false],
+  ['status', 'no', false],
+  ['status', '', false],
+  ['action_taken', 'Withdrawn', false],
+  ['dechallenge', 'withdrawn', false],
+  ['mood', 'withdrawn', false],
+  ['ethnicity', 'Declined', false],
+  ['diagnosis', 'withdrawal', false],
+  ['consent_to_surgery', 'no consent', false],
+  ['remark', 'The patient seems withdrawn.', false],
+])('asks about %s because of “%s”: %s', (heading, cell, isAsked) => {
+  expect(mayStateRefusal(cell, heading)).toBe(isAsked);
 });
 
 it('recognises the date of a consent, but not its end or its withdrawal', () => {

@@ -1,6 +1,7 @@
 // Tests the refusals that are not in a visible cell under a heading of consent, for an import, an added file and a plain file.
 
 import { join } from 'node:path';
+import { parquetWriteBuffer } from 'hyparquet-writer';
 import { expect, it } from 'vitest';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
@@ -52,4 +53,26 @@ it('leaves out a document whose row in the folder’s table is hidden, and appli
   filtered(rows.slice(0, 30), rows.slice(30), folder);
   expect(await fieldsIn(folder)).toHaveLength(30);
   expect((await loadPlain(folder, { text: 'text' })).leftOut).toMatchObject({ refused: 1 });
+});
+
+const withStatus = [...letters(0, 30, { status: 'active' }), letter(40, { status: 'Widerruf' })];
+
+it.each([
+  ['CSV', () => letterFile(withStatus)],
+  ['a hidden row', () => filtered(withStatus.slice(0, 30), withStatus.slice(30))],
+])('asks about every value of a column in which a late cell states a refusal (%s)', async (_, file) => {
+  const path = file();
+  await expect(loadPlain(path)).rejects.toThrow('status::active=MEANING,status::widerruf=MEANING');
+  const answered = await loadPlain(path, { consentValues: 'status::active=none,status::widerruf=refused' });
+  expect(Object.values(answered.examples).flat()).toHaveLength(29);
+  expect((await loadPlain(path, { notConsent: 'status' })).leftOut).toBeUndefined();
+  const site = await changingSite(letterFile(letters(0, 30)));
+  await expect(site.add(path, accepted)).rejects.toThrow('status: “active”, “widerruf”');
+});
+
+it('asks about such a column in a Parquet file without patient IDs', async () => {
+  const columnData = ['note', 'ward', 'status'].map((name) => ({ name, data: withStatus.map((row) => row[name]) }));
+  const path = write(temporaryFolder(), 'a.parquet', Buffer.from(parquetWriteBuffer({ columnData })));
+  await expect(loadPlain(path)).rejects.toThrow('status::widerruf=MEANING');
+  await expect(changingSite(path, { columns: { note: 'text', ward: 'answer' } })).rejects.toThrow('consent-unanswered');
 });

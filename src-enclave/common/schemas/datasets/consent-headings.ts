@@ -1,5 +1,5 @@
-// Recognises the headings of columns that may record consent. A stem anywhere in a heading raises the question. Only a heading that is
-// understood as a whole tells what a "yes" under it means, or that the column is clinical (docs/consent.md#read-consent-from-a-file).
+// Recognises the columns that may record consent. A stem anywhere in a heading raises the question, and so does a cell that only states a
+// refusal. Only a heading that is understood as a whole tells what a "yes" under it means (docs/consent.md#read-consent-from-a-file).
 
 /**
  * - `opt-in` records who agreed, and `opt-out` who objected.
@@ -54,7 +54,7 @@ const clinical = whole(
     `${decision}(?:to|for|of|zur)?${procedure}|${procedure}${decision}`,
     `(?:historyof|hx)?${substance}withdraw(?:n|al)${sign}?|withdrawal(?:${sign}|of(?:care|treatment|lifesupport))|colonoscopywithdrawaltime`,
     'capacitytoconsent|einwilligungsfae?hig(?:keit)?',
-  ].map((phrase) => `(?:${phrase})(?:given|obtained|signed|status|flag|yn|date)?`),
+  ].map((one) => `(?:${one})(?:given|obtained|signed|status|flag|yn|date)?`),
 );
 
 const plainHeadings: readonly (readonly [ConsentHeading, RegExp])[] = [
@@ -87,6 +87,37 @@ export function consentHeadingOf(heading: string, group?: string): ConsentHeadin
   // REDCap exports each box of a checkbox field as `name___code`, and the code says nothing about the box's label.
   if (heading.includes('___')) return 'unclear';
   return plainHeadings.find(([, pattern]) => pattern.test(joined))?.[0] ?? 'unclear';
+}
+
+const maxRefusalLength = 60;
+const filler = `${anyOf(`
+  patient(?:in)? participant subject proband(?:in)? has was is study trial data use of from by for to the on since given
+  hat der die von zur vom am seit studie teilnahme erteilt du de del`)}{0,4}`;
+const topic = `(?:informed)?${anyOf(`${consent} research forschung`)}`;
+const withdrawal = anyOf('withdrawn withdrew opt(?:ed)?out revoked widerruf(?:en)? widerspruch widersprochen 撤回');
+/** These words are also said of a drug, a meal or the question about ethnicity. */
+const denial = anyOf(`
+  ${refusal} declined denied abgelehnt verweigert zurue?ckgezogen refuse? retrait retire retirado revocado ritirato revocato ingetrokken`);
+const negation = anyOf(`${withdrawal} ${denial} no not without keine? nicht ohne sans sin geen`);
+const phrase = (...patterns: readonly string[]): RegExp => whole(`${filler}(?:${patterns.join('|')})${filler}`);
+const statedRefusal = phrase(`${negation}${filler}${topic}`, `${topic}${filler}${negation}`, 'withdrawalbysubject');
+const [anyWithdrawal, anyDenial] = [phrase(withdrawal), phrase(denial)];
+const statusHeading = /^(?:patient(?:en)?)? ?stat(?:us|e)$/;
+/** Under such a heading, "withdrawn" is said of a drug, an order or a mood. CDISC calls the action after an adverse event AEACN. */
+const clinicalTopic = new RegExp(
+  String.raw`\b(?:${substance}|${procedure})\b|challenge|\baction|aeacn|\bdose|\border|mood|affect|behavio|symptom|medikament`,
+);
+
+/** True if a cell only says that somebody has refused, such as "withdrawn", "no consent" or "Widerruf am 3.5.2026". */
+export function mayStateRefusal(cell: string, heading: string): boolean {
+  if (cell.length > maxRefusalLength) return false;
+  const letters = cell
+    .normalize('NFKD')
+    .replaceAll(/\P{L}+/gu, '')
+    .toLowerCase();
+  if (statedRefusal.test(letters)) return !clinical.test(wordsOf(heading).replaceAll(' ', ''));
+  if (anyWithdrawal.test(letters)) return !clinicalTopic.test(wordsOf(heading));
+  return anyDenial.test(letters) && statusHeading.test(wordsOf(heading));
 }
 
 /** True for the last column of a REDCap form, which is `FORM_complete`, or "Complete?" in an export with labels. */

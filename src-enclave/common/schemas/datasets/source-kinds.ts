@@ -2,6 +2,7 @@
 // recognised reliably from the file; the rest are legacy encodings of various platforms and programs.
 
 import { messagesOf } from '../../i18n/sentence.ts';
+import type { FileJoin } from './file-join.ts';
 
 export const sourceKinds = [
   'csv',
@@ -19,8 +20,15 @@ export const sourceKinds = [
 ] as const;
 export type SourceKind = (typeof sourceKinds)[number];
 
-/** The first row of these formats has all columns. */
-export const fixedColumnKinds: ReadonlySet<string> = new Set(['csv', 'workbook', 'parquet', 'text-folder']);
+/** True if a source's first row has all its columns. That excludes a workbook, which may have further sheets, also as a folder's table. */
+export const hasFixedColumns = ({
+  kind,
+  join,
+}: {
+  readonly kind: string;
+  readonly join?: FileJoin | undefined;
+}): boolean =>
+  ['csv', 'parquet', 'text-folder'].includes(kind) && !/\.(?:xls[xm]|ods)$/i.test(join?.chosen?.table ?? '');
 
 /**
  * A special sheet name that reads all of a workbook's sheets with the same columns, in order. A real sheet of this name takes precedence.

@@ -1,8 +1,13 @@
 // Collects the patients' decisions while a source is read, including those in columns that are not imported. A decision in one row applies
 // to all rows of that patient. The patient IDs stay in memory, and only counts are reported.
 
-import { consentHeadingOf, isFormStatusHeading } from '../../../common/schemas/datasets/consent-headings.ts';
 import {
+  consentHeadingOf,
+  isFormStatusHeading,
+  mayStateRefusal,
+} from '../../../common/schemas/datasets/consent-headings.ts';
+import {
+  type ConsentColumn,
   type ConsentFindings,
   type ConsentReading,
   type ConsentValue,
@@ -57,8 +62,10 @@ const isAmong = (column: string, names: readonly string[]): boolean =>
 const isRedcapHeading = (heading: string): boolean => /^(?:redcap_|record_id$|Record ID$)/.test(heading);
 
 export class ConsentWatch implements ConsentObserver {
-  /** The columns that were given, followed by those that were recognised by their headings. */
+  /** The columns that were given, followed by those that were recognised. */
   readonly columns: ConsentCells[];
+  /** The columns that were recognised by a value. Their earlier rows were missed, so read the source again with them as given columns. */
+  readonly lateColumns: ConsentColumn[] = [];
   readonly #patientColumn: string | null;
   readonly #ignored: readonly string[];
   readonly #options: CellOptions;
@@ -96,6 +103,11 @@ export class ConsentWatch implements ConsentObserver {
     return isAmong(column, named) || consentReaderFor(column) !== null || isFormStatusHeading(column);
   }
 
+  /** False if a source with only these columns cannot hold a decision. `file` is the name of a document. */
+  mayFindIn(columns: readonly string[]): boolean {
+    return this.columns.length > 0 || columns.some((column) => column !== 'file' && !isAmong(column, this.#ignored));
+  }
+
   addResource(resource: object): void {
     if (!this.#ignored.includes(fhirRefusals.consent)) this.#resources.add(resource);
   }
@@ -129,7 +141,8 @@ export class ConsentWatch implements ConsentObserver {
 
   addWithoutLetter(fields: SourceRecord['fields']): void {
     const record = { file: '', line: 0, fields };
-    if (this.patientIdOf(record) !== '') this.addRecord(record, -1);
+    if (this.patientIdOf(record) === '') this.#recognise(record);
+    else this.addRecord(record, -1);
   }
 
   /** A row may be hidden because it is void, so it can leave its patient out, but cannot admit them. */
@@ -247,7 +260,18 @@ export class ConsentWatch implements ConsentObserver {
     return prevailingOf(decisions)?.decision === 'consented' && (periods === null || isWithin(date, periods));
   }
 
-  #recognise({ fields, groups }: SourceRecord): void {
+  #recognise(record: SourceRecord): void {
+    this.#recogniseHeadings(record);
+    const { fields, recordRows, document } = record;
+    // The status of a FHIR resource is not that of its patient.
+    if (document !== undefined || (recordRows && this.#ofRecord.has(recordRows))) return;
+    for (const row of recordRows ?? [fields])
+      for (const [column, cell] of row)
+        if (mayStateRefusal(cell, column) && !isAmong(column, this.#ignored) && this.#watch(column))
+          this.lateColumns.push({ column });
+  }
+
+  #recogniseHeadings({ fields, groups }: SourceRecord): void {
     const all = [...fields.keys()];
     if (all.every((column) => this.#headings.has(column))) return;
     this.#isOfRedcap ||= isOfRedcap(all);
@@ -273,10 +297,12 @@ export class ConsentWatch implements ConsentObserver {
     }
   }
 
-  #watch(column: string, dateColumn?: string): void {
+  /** Returns false if the column is already read. */
+  #watch(column: string, dateColumn?: string): boolean {
     const taken = this.columns.flatMap(({ given }) => [given.column, given.dateColumn ?? given.column]);
-    if (isAmong(column, taken)) return;
+    if (isAmong(column, taken)) return false;
     this.columns.push(new ConsentCells({ column, ...(dateColumn !== undefined && { dateColumn }) }, this.#options));
+    return true;
   }
 
   #of(column: string): SourceDecisions {

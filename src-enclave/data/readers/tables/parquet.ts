@@ -86,6 +86,22 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
   }
 }
 
+/** True for short texts outside a list, whose path is longer. The first 1,000 bytes allow for the headers of the pages. */
+const hasShortTexts = (chunk: ColumnMetaData): boolean =>
+  chunk.type === 'BYTE_ARRAY' &&
+  chunk.path_in_schema.length <= 2 &&
+  Number(chunk.total_uncompressed_size) <= 1000 + 64 * Number(chunk.num_values);
+
+/** Adds the columns with short texts, which may state a refusal under any heading. */
+function withShortTexts({ metadata, columns }: ParquetTable, needed: readonly string[]): readonly string[] {
+  const chunks = (metadata.row_groups[0]?.columns ?? []).flatMap(({ meta_data }) => meta_data ?? []);
+  const all = new Set([...needed, ...chunks.filter(hasShortTexts).flatMap(({ path_in_schema: [name] }) => name ?? [])]);
+  // A group that is too large is read without its nested columns, which may hold the patient ID.
+  const hasNested = flatColumns(metadata, needed).length < needed.length;
+  const losesNested = hasNested && metadata.row_groups.some((group) => isTooLarge(group, all));
+  return losesNested ? needed : columns.filter((name) => all.has(name));
+}
+
 /**
  * Yields the rows. A record's `line` is its row number, counted from 1.
  * @throws Failure data-invalid if decoding fails.
@@ -106,8 +122,9 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
     (context.options.listsIdentifiers === true && isIdentifierColumn(column)) ||
     (context.options.isVerbatim === true && isSourceOfTags(column)) ||
     wanted.some((name) => name === column || name.startsWith(`${column}.`));
-  const columns = table.columns.filter(isWanted);
-  if (columns.length === 0) throw invalid('noSelectedColumn', { name: file.name });
+  const needed = table.columns.filter(isWanted);
+  if (needed.length === 0) throw invalid('noSelectedColumn', { name: file.name });
+  const columns = context.consent ? withShortTexts(table, needed) : needed;
   const chosen = new Set(columns);
   const isSample = Number.isFinite(context.sampleBytes);
   let start = 0;

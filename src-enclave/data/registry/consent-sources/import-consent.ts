@@ -8,7 +8,7 @@ import {
   isIndividualConsent,
 } from '../../../common/schemas/datasets/consent-reading.ts';
 import type { ReadingFacts } from '../../../common/schemas/datasets/import-facts.ts';
-import { fixedColumnKinds } from '../../../common/schemas/datasets/source-kinds.ts';
+import { hasFixedColumns } from '../../../common/schemas/datasets/source-kinds.ts';
 import { type RowFilters, patientOf } from '../../import/read-source.ts';
 import type { PreviewConsent } from '../../import/sample-rows.ts';
 import type { Registry } from '../affected-runs.ts';
@@ -44,10 +44,7 @@ export async function readWithConsent(
 ): Promise<ConsentedReading> {
   const { dataset } = expectDefined(draft.answers.task, 'task');
   const columns = draft.facts.source?.columns.map(({ name }) => name) ?? [];
-  const { kind = '', notes = [] } = draft.facts.source ?? {};
-  // The rows above a header may hold group headings, which only reading the file shows.
-  const hasGroups = notes.some(({ code }) => code === 'title-rows');
-  const fixedColumns = fixedColumnKinds.has(kind) && !hasGroups ? columns : undefined;
+  const fixedColumns = draft.facts.source && hasFixedColumns(draft.facts.source) ? columns : undefined;
   const plan = await planConsent(
     registry,
     { ...fileOf(draft), dataset, columns, fixedColumns, isIndividual: isIndividual(draft), nowMs },

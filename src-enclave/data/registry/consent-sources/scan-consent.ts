@@ -3,6 +3,7 @@
 
 import { createSecretKey } from 'node:crypto';
 import { Failure } from '../../../common/base/failure.ts';
+import { type ConsentAnswer, withColumn } from '../../../common/schemas/datasets/consent-reading.ts';
 import type { ColumnUse } from '../../../common/schemas/datasets/dataset.ts';
 import type { ImportAnswer } from '../../../common/schemas/datasets/import-steps.ts';
 import { normalisedKey, personHash, shortHash } from '../../../security/storage/person-key.ts';
@@ -119,8 +120,7 @@ export async function scanConsent(
   const onFinish: ReadControls['onFinish'] = ({ rowErrors }) => void (unreadableRows = rowErrors);
   const [text = ''] = columnsFor(file.fields, 'text');
   const [patientColumn = null] = columnsFor(file.fields, 'person');
-  const hasNothingToFind =
-    patientColumn === null && watch.columns.length === 0 && file.fixedColumns?.every((name) => !watch.needs(name));
+  const hasNothingToFind = patientColumn === null && file.fixedColumns && !watch.mayFindIn(file.fixedColumns);
   for await (const record of hasNothingToFind
     ? []
     : recordsIn(file, { ...controls, consent: watch, revisions, onFinish })) {
@@ -138,6 +138,10 @@ export async function scanConsent(
     const known = (periods ??= updatedPeriods(earlier, watch, hashOf));
     const limits = [document.patientId, ...linkedIds].map((id) => known[hashOf(id)]).filter((one) => one !== undefined);
     if (limits.length > 0 && !isWithin(document.date, limits.flat())) outsidePeriod.add(row);
+  }
+  if (watch.lateColumns.length > 0) {
+    const fields = { ...file.fields, ...watch.lateColumns.reduce<ConsentAnswer>(withColumn, file.fields) };
+    return await scanConsent(vault, { ...file, fields }, earlier, nowMs, controls);
   }
   return {
     watch,

@@ -4,10 +4,10 @@
 import { basename } from 'node:path';
 import { doubtSentence } from '../../../common/i18n/consent-reading-messages.ts';
 import { failureFor, failureMessage } from '../../../common/i18n/failure-messages.ts';
-import type { ConsentAnswer } from '../../../common/schemas/datasets/consent-reading.ts';
+import { type ConsentAnswer, withColumn } from '../../../common/schemas/datasets/consent-reading.ts';
 import { OpenQuestion } from '../../../common/schemas/datasets/file-questions.ts';
 import { emptyValue, meaningPairs } from '../../../common/schemas/datasets/open-consent-values.ts';
-import { fixedColumnKinds } from '../../../common/schemas/datasets/source-kinds.ts';
+import { hasFixedColumns } from '../../../common/schemas/datasets/source-kinds.ts';
 import { findColumn } from '../../readers/column-names.ts';
 import { ConsentWatch } from '../../readers/consent/consent-watch.ts';
 import { readRecords } from '../../readers/read-records.ts';
@@ -83,7 +83,7 @@ export async function screenFile(
   const { path, used, person } = file;
   const reading = { ...file.reading, named: person === null ? used : [...used, person] };
   const { identifySource } = await import('../../readers/identify-source.ts');
-  const hasFixedColumns = fixedColumnKinds.has((await identifySource(path, reading)).kind);
+  const isFirstRowComplete = hasFixedColumns(await identifySource(path, reading));
   const search = new PatientColumnSearch(used);
   // The first pass only finds the columns, because a decision applies to all rows of its patient.
   const sources = watchFor(person, file);
@@ -91,15 +91,16 @@ export async function screenFile(
   for await (const record of readRecords(path, reading, { ...controls, consent: sources })) {
     if (person === null) search.add(record);
     else named ??= findColumn(record.fields.keys(), person);
-    if (hasFixedColumns && !search.hasCandidates) break;
+    if (isFirstRowComplete && !search.hasCandidates && !sources.mayFindIn([...record.fields.keys()])) break;
   }
+  const withLate = { ...file, consent: sources.lateColumns.reduce(withColumn, file.consent) };
   const found = search.found();
   if (file.needsOnePerson) await expectOneGrouping(found, path);
   const groupings = found.filter((one, at) => found.slice(0, at).every((better) => !one.groupsLike(better)));
   const persons = groupings.length === 0 ? [person] : groupings.map(({ name }) => name);
   const watches: ConsentWatch[] = [];
   for (const name of sources.columns.length + sources.sources.size === 0 ? [] : persons) {
-    const consent = watchFor(name, file, (await import('../../identifiers/default-redaction.ts')).defaultMasked);
+    const consent = watchFor(name, withLate, (await import('../../identifiers/default-redaction.ts')).defaultMasked);
     const rows = readRecords(path, reading, { ...controls, consent });
     let next = await rows.next();
     while (next.done !== true) next = await rows.next();
