@@ -180,6 +180,8 @@ export type ReadSummary = {
   readonly isComplete: boolean;
 };
 
+export type OtherSheet = { readonly sheet: string; readonly column: string };
+
 /** Receives what a source says about its patients' consent (consent-watch.ts). */
 export type ConsentObserver = {
   /** Receives each record before its columns are selected. */
@@ -188,6 +190,8 @@ export type ConsentObserver = {
   addWithoutLetter?(fields: SourceRecord['fields']): void;
   /** Receives a hidden row of a workbook, which is skipped. */
   addHidden?(record: SourceRecord): void;
+  /** Receives a sheet of a workbook that is not read, but may record decisions. */
+  addOtherSheet?(found: OtherSheet): void;
   /** Receives the number of rows of a folder's table that cannot be read. */
   addUnreadableRows?(count: number): void;
   /** Receives the Consent and Patient resources of a FHIR export, among others, before the first record. */

@@ -9,6 +9,7 @@ import { csvFields, changingSite } from '../../support/changing-site.ts';
 import { formattedWorkbook } from '../../support/formatted-workbook.ts';
 import { letter, letterFile, letters, type Letter } from '../../support/growing-dataset.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { workbook } from '../../support/zip-file.ts';
 import { fieldsIn, write } from '../readers/reading.ts';
 
 const accepted = { consent: { acceptsProposal: true } };
@@ -75,4 +76,28 @@ it('asks about such a column in a Parquet file without patient IDs', async () =>
   const path = write(temporaryFolder(), 'a.parquet', Buffer.from(parquetWriteBuffer({ columnData })));
   await expect(loadPlain(path)).rejects.toThrow('status::widerruf=MEANING');
   await expect(changingSite(path, { columns: { note: 'text', ward: 'answer' } })).rejects.toThrow('consent-unanswered');
+});
+
+function withSheet(name: string, lines: readonly string[]): string {
+  const Letters = [Object.keys(letter(0)), ...letters(0, 30).map((row) => Object.values(row))];
+  return write(temporaryFolder(), 'a.xlsx', workbook({ Letters, [name]: lines.map((line) => line.split(',')) }));
+}
+
+it.each([
+  ['Patients', ['patient,research_consent', '001,no'], 'research_consent'],
+  ['Patients', ['patient,status', '001,active', '002,opted out'], 'status'],
+  ['Opt-outs', ['P001'], 'column 1'],
+  ['List', ['Patients who have withdrawn', '', 'patient,date', '001,2026-01-05', '002,2026-02-05'], 'patient'],
+])('stops a plain file at the sheet %s with %j', async (name, lines, column) => {
+  const path = withSheet(name, lines);
+  await expect(loadPlain(path)).rejects.toThrow(`The sheet “${name}” is not read, but “${column}”`);
+  expect((await loadPlain(path, { notConsent: `sheet:${name}` })).leftOut).toBeUndefined();
+});
+
+it('stops an import and an addition at another sheet only if it may record decisions', async () => {
+  const path = withSheet('Patients', ['patient,opt_out', '001,yes']);
+  await expect(changingSite(path, { columns: { note: 'text', ward: 'answer' } })).rejects.toThrow('consent-doubted');
+  const site = await changingSite(withSheet('Patients', ['patient,opt_out,ward', '001,,north']));
+  await expect(site.add(path)).rejects.toThrow('--not-consent "sheet:Patients"');
+  expect(await site.add(path, { notConsent: ['sheet:Patients'] })).toMatchObject({ added: 0 });
 });

@@ -107,6 +107,8 @@ export const consentReading = {
     'column-missing': 'Der Datei fehlt die Einwilligungsspalte „{{column}}“, daher zeigt sie nicht, wer abgelehnt hat.',
     unreadable:
       'Unlesbare Zeilen, in denen eine Einwilligung oder eine Ablehnung stehen kann: {{lines}}. Korrigieren Sie den Export, damit keine Ablehnung übersehen wird.',
+    'other-sheet':
+      'Das Blatt „{{sheet}}“ wird nicht gelesen, aber „{{column}}“ enthält dort vielleicht Entscheidungen der Patienten. Übertragen Sie diese in eine Spalte des Blatts mit den Texten, oder wenden Sie sie zuerst unter „Einwilligung und Widerruf“ als Liste an.',
     'hidden-refusals':
       'Ausgeblendete Zeilen ohne Patienten-ID, in denen eine Ablehnung stehen kann: {{lines}}. Blenden Sie diese Zeilen in der Arbeitsmappe ein, damit Cloister die betroffenen Texte findet.',
     unattributed:

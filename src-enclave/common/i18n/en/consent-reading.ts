@@ -95,6 +95,10 @@ export const consentReading = {
     'column-missing': 'The file lacks the consent column “{{column}}”, so it cannot show who has refused.',
     unreadable:
       'A consent or a refusal may be in lines that cannot be read: {{lines}}. Correct the export, so that no refusal is missed.',
+    'other-sheet':
+      'The sheet “{{sheet}}” is not read, but “{{column}}” in it may record the patients’ decisions. Put them into a column of the sheet with the letters, or first apply them as a list under “Consent and withdrawal”.',
+    'other-sheet_terminal':
+      'The sheet “{{sheet}}” is not read, but “{{column}}” in it may record the patients’ decisions. Put them into a column of the sheet with the letters. If the sheet has no decisions about this use, or you have applied them as a list, add --not-consent "sheet:{{sheet}}".',
     'hidden-refusals':
       'Hidden rows that have no patient ID and may hold a refusal: {{lines}}. Show these rows in the workbook, so that Cloister can find the letters that they concern.',
     unattributed:

@@ -155,6 +155,7 @@ export const consentFindingsSchema = z.object({
       z.object({ kind: z.literal('column-missing'), column: z.string() }),
       z.object({ kind: z.literal('unattributed'), resources: count }),
       z.object({ kind: z.literal('unreadable'), lines: count }),
+      z.object({ kind: z.literal('other-sheet'), sheet: z.string(), column: z.string() }),
       z.object({ kind: z.literal('hidden-refusals'), lines: count }),
     ]),
   ),

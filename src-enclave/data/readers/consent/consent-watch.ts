@@ -31,7 +31,7 @@ import {
 } from './consent-decisions.ts';
 import { FhirConsents, type FhirDecision } from '../clinical/fhir-consent.ts';
 import { coveredPeriods } from '../clinical/fhir-coverage.ts';
-import type { ConsentObserver, SourceRecord } from '../source-types.ts';
+import type { ConsentObserver, OtherSheet, SourceRecord } from '../source-types.ts';
 
 /** What one column, or one of `fhirRefusals`, says. */
 export class SourceDecisions {
@@ -76,6 +76,7 @@ export class ConsentWatch implements ConsentObserver {
   #unreadableRows = 0;
   /** The number of hidden rows that have no patient ID, and a decision other than a consent. */
   #hiddenRefusals = 0;
+  readonly #otherSheets = new Map<string, OtherSheet>();
   #isOfRedcap = false;
   #fhir: ReturnType<FhirConsents['result']> | null = null;
   readonly #ofFhirPatient = new Map<string, FhirDecision>();
@@ -158,6 +159,11 @@ export class ConsentWatch implements ConsentObserver {
     else if (found.length > 0) this.#hiddenRefusals++;
   }
 
+  /** The prefix keeps an answer about a sheet from also dismissing a column of the same name. */
+  addOtherSheet(found: OtherSheet): void {
+    if (!isAmong(`sheet:${found.sheet}`, this.#ignored)) this.#otherSheets.set(found.sheet, found);
+  }
+
   addUnreadableRows(count: number): void {
     this.#unreadableRows += count;
   }
@@ -178,7 +184,10 @@ export class ConsentWatch implements ConsentObserver {
   doubts(hasStoredLetters = false): ConsentFindings['doubts'] {
     // A decision without a patient ID concerns only its own letter, unless its row is one form of a REDCap record.
     const lines = hasStoredLetters || this.#isOfRedcap ? this.#hiddenRefusals : 0;
-    return lines > 0 ? [{ kind: 'hidden-refusals', lines }] : [];
+    return [
+      ...Array.from(this.#otherSheets.values(), (found) => ({ kind: 'other-sheet', ...found }) as const),
+      ...(lines > 0 ? [{ kind: 'hidden-refusals', lines } as const] : []),
+    ];
   }
 
   patientIdOf({ fields }: SourceRecord): string {

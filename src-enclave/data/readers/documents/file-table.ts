@@ -16,7 +16,7 @@ import { ReadProgress } from '../read-progress.ts';
 import { RowLog } from '../row-log.ts';
 import { formatCount, invalid } from '../source-failure.ts';
 import { realPathOf } from '../source-file.ts';
-import type { ConsentObserver, ReadOptions, SourceNote } from '../source-types.ts';
+import type { ConsentObserver, OtherSheet, ReadOptions, SourceNote } from '../source-types.ts';
 import { unreadFilesNote } from '../tables/table-parts.ts';
 
 type Row = ReadonlyMap<string, string>;
@@ -28,6 +28,7 @@ export type FileTable = {
   readonly hiddenRows: readonly Row[];
   /** The documents that only a hidden row names. */
   readonly hiddenFiles: ReadonlySet<string>;
+  readonly otherSheets: readonly OtherSheet[];
   readonly unreadableRows: number;
 };
 
@@ -36,6 +37,7 @@ type Table = {
   readonly paths: readonly string[];
   readonly rows: readonly Row[];
   readonly hiddenRows: readonly Row[];
+  readonly otherSheets: readonly OtherSheet[];
   readonly log: RowLog;
 };
 
@@ -65,11 +67,13 @@ async function readTable(parts: readonly (ProbedFile & { readonly path: string }
     if (list.push(row) > maximumJoinRows) throw invalid('tooManyRows', { name, limit: maximumJoinRows });
   };
   const hiddenRows: Row[] = [];
+  const otherSheets: OtherSheet[] = [];
   const consent: ConsentObserver = {
     addRecord() {},
     addResource() {},
     needs: () => false,
     addHidden: ({ fields }) => keep(hiddenRows, fields),
+    addOtherSheet: (found) => void otherSheets.push(found),
   };
   const context = { options: { hiddenRows: options.hiddenRows }, log, progress, consent, sampleBytes: Infinity };
   for (const part of parts)
@@ -77,7 +81,7 @@ async function readTable(parts: readonly (ProbedFile & { readonly path: string }
       log.countJoinedRow();
       keep(rows, fields);
     }
-  return { name, paths: parts.map(({ path }) => path), rows, hiddenRows, log };
+  return { name, paths: parts.map(({ path }) => path), rows, hiddenRows, otherSheets, log };
 }
 
 /** Files whose names differ only in their numbers (labels.csv, labels_2.csv) and that have the same columns are the parts of one table. */
@@ -142,6 +146,7 @@ function joined({ table, column, rows, hasRepeats, matches }: Candidate, names: 
     others: table.rows.filter((row) => !used.has(row)).map(cellsOf),
     hiddenRows: table.hiddenRows.map(cellsOf),
     hiddenFiles: new Set(hidden.filter((file) => !rows.has(file))),
+    otherSheets: table.otherSheets,
     unreadableRows: table.log.summary(true).rowErrors,
   };
 }

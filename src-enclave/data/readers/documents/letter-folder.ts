@@ -126,6 +126,7 @@ export async function* readLetterFolder(
     for (const fields of [...withoutLetter.values(), ...(table?.others ?? [])])
       context.consent?.addWithoutLetter?.(fields);
     for (const fields of table?.hiddenRows ?? []) context.consent?.addHidden?.({ file: '', line: 0, fields });
+    for (const found of table?.otherSheets ?? []) context.consent?.addOtherSheet?.(found);
     context.consent?.addUnreadableRows?.(table?.unreadableRows ?? 0);
   } finally {
     await reader.close();

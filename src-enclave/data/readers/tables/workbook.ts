@@ -4,6 +4,7 @@
 
 import { allSheets } from '../../../common/schemas/datasets/source-kinds.ts';
 import { columnsKey } from '../column-names.ts';
+import { columnOfDecisions } from '../consent/other-sheets.ts';
 import { extent, headerNaming, type TableRecord } from './header.ts';
 import { openOds } from './ods.ts';
 import type { ReadContext, Records } from '../read-context.ts';
@@ -163,6 +164,11 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
       if (isSampled()) break;
     }
     if (isSample) return;
+    for (const sheet of context.consent === undefined ? [] : opened) {
+      if (parts.some((part) => part.sheet === sheet)) continue;
+      const column = await columnOfDecisions(sheet, await firstRecords(sheet, true), context);
+      if (column !== null) context.consent?.addOtherSheet?.({ sheet: sheet.name, column });
+    }
     characters = Number.POSITIVE_INFINITY;
     progress();
     await checkUnchanged(file);
