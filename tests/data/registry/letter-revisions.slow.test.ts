@@ -38,7 +38,8 @@ const fhirSite = async (hasIds = true) =>
 describe('a retraction', () => {
   it('is reported if it names no resource ID', async () => {
     const site = await fhirSite();
-    const { notes } = await site.add(jsonLinesFile([deletion('DocumentReference?identifier=x|2'), fhirLetter(30)]));
+    const path = jsonLinesFile([deletion('DocumentReference?identifier=x|2'), fhirLetter(30)]);
+    const { notes } = await site.add(path, { consent: { confirmsDoubts: true } });
     expect(notes.map(({ code }) => code)).toContain('retraction-without-id');
   });
 

@@ -6,6 +6,8 @@ import { expect, it } from 'vitest';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { csvFields, changingSite } from '../../support/changing-site.ts';
+import { fhirConsent } from '../../support/fhir-consents.ts';
+import { fhirFields, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
 import { formattedWorkbook } from '../../support/formatted-workbook.ts';
 import { letter, letterFile, letters, type Letter } from '../../support/growing-dataset.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -100,4 +102,33 @@ it('stops an import and an addition at another sheet only if it may record decis
   const site = await changingSite(withSheet('Patients', ['patient,opt_out,ward', '001,,north']));
   await expect(site.add(path)).rejects.toThrow('--not-consent "sheet:Patients"');
   expect(await site.add(path, { notConsent: ['sheet:Patients'] })).toMatchObject({ added: 0 });
+});
+
+const deletion = (url: string) => ({ resourceType: 'Bundle', entry: [{ request: { method: 'DELETE', url } }] });
+const permits = Array.from({ length: 20 }, (_, at) => fhirConsent(at, { id: `c${at}`, provision: { type: 'permit' } }));
+const fhirFlags = { text: 'text', label: 'category' };
+
+it('stops at a deleted Consent unless its patient is known or left out anyway', async () => {
+  const site = await changingSite(jsonLinesFile([...fhirLetters(20), ...permits]), { ...fhirFields, ...accepted });
+  const deleted = deletion('Consent/c0');
+  await expect(site.add(jsonLinesFile([deleted]))).rejects.toThrow('without showing whose they were: 1');
+  await site.add(jsonLinesFile([deleted, ...permits.slice(0, 1)]));
+  expect(await site.versionsWith(letter(0)['note'])).toEqual([]);
+  const exported = [...fhirLetters(20), deleted];
+  await expect(loadPlain(jsonLinesFile(exported), fhirFlags)).rejects.toThrow('without showing whose');
+  const plain = await loadPlain(jsonLinesFile([...exported, ...permits.slice(1)]), fhirFlags);
+  expect(plain.leftOut).toMatchObject({ refused: 1 });
+});
+
+it('stops at a conditional delete', async () => {
+  const site = await changingSite(jsonLinesFile(fhirLetters(20)), fhirFields);
+  for (const url of [
+    'Consent?patient=Patient/p1',
+    'DocumentReference?identifier=https://his.example/letters/2',
+    'https://his.example/fhir/Patient?identifier=7',
+  ]) {
+    const path = jsonLinesFile([...fhirLetters(20), deletion(url)]);
+    await expect(site.add(path), url).rejects.toThrow('conditional deletes: 1');
+    await expect(loadPlain(path, fhirFlags), url).rejects.toThrow('conditional deletes: 1');
+  }
 });

@@ -111,6 +111,10 @@ export const consentReading = {
       'Das Blatt „{{sheet}}“ wird nicht gelesen, aber „{{column}}“ enthält dort vielleicht Entscheidungen der Patienten. Übertragen Sie diese in eine Spalte des Blatts mit den Texten, oder wenden Sie sie zuerst unter „Einwilligung und Widerruf“ als Liste an.',
     'hidden-refusals':
       'Ausgeblendete Zeilen ohne Patienten-ID, in denen eine Ablehnung stehen kann: {{lines}}. Blenden Sie diese Zeilen in der Arbeitsmappe ein, damit Cloister die betroffenen Texte findet.',
+    'deleted-consents':
+      'FHIR-Consent-Ressourcen, die der Export löscht, ohne ihren Patienten zu nennen: {{resources}}. Die Texte dieser Patienten würden weiter verwendet. Exportieren Sie diese Ressourcen mit dem Status inactive, oder erfassen Sie zuerst den Widerruf der Patienten.',
+    'conditional-deletes':
+      'FHIR-Löschungen ohne Ressourcen-ID, etwa bedingte Löschungen: {{requests}}. Die gemeinten Texte und Einwilligungen würden weiter verwendet. Exportieren Sie diese Ressourcen mit dem Status entered-in-error, einen widerrufenen Consent mit dem Status inactive.',
     unattributed:
       'FHIR-Consent-Ressourcen, deren Patient im Export fehlt oder ungewiss ist: {{resources}}. Eine solche Ablehnung erreicht ihren Patienten möglicherweise nicht, und eine solche Einwilligung wird nicht angewendet.',
   },

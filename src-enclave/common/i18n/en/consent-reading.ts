@@ -101,6 +101,10 @@ export const consentReading = {
       'The sheet “{{sheet}}” is not read, but “{{column}}” in it may record the patients’ decisions. Put them into a column of the sheet with the letters. If the sheet has no decisions about this use, or you have applied them as a list, add --not-consent "sheet:{{sheet}}".',
     'hidden-refusals':
       'Hidden rows that have no patient ID and may hold a refusal: {{lines}}. Show these rows in the workbook, so that Cloister can find the letters that they concern.',
+    'deleted-consents':
+      'FHIR Consent resources that the export deletes without showing whose they were: {{resources}}. Their patients’ letters would stay in use. Export these resources with the status inactive, or withdraw the patients first.',
+    'conditional-deletes':
+      'FHIR deletions that name no resource ID, such as conditional deletes: {{requests}}. The letters and consents that they mean would stay in use. Export these resources with the status entered-in-error, or a revoked Consent as inactive.',
     unattributed:
       'FHIR Consent resources whose patient is missing from the export or uncertain: {{resources}}. Such a refusal may not reach its patient, and such a consent is not applied.',
   },

@@ -154,6 +154,8 @@ export const consentFindingsSchema = z.object({
       z.object({ kind: z.literal('removes-most-rows'), rows: count }),
       z.object({ kind: z.literal('column-missing'), column: z.string() }),
       z.object({ kind: z.literal('unattributed'), resources: count }),
+      z.object({ kind: z.literal('deleted-consents'), resources: count }),
+      z.object({ kind: z.literal('conditional-deletes'), requests: count }),
       z.object({ kind: z.literal('unreadable'), lines: count }),
       z.object({ kind: z.literal('other-sheet'), sheet: z.string(), column: z.string() }),
       z.object({ kind: z.literal('hidden-refusals'), lines: count }),

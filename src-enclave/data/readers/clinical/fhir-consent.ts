@@ -31,6 +31,8 @@ export type FhirFindings = {
   readonly kinds: readonly FhirKind[];
   /** The number of resources whose patient is missing or uncertain, apart from consents of patients who are not in the export. */
   readonly unattributed: number;
+  /** The number of deleted Consents whose patient the export does not show. */
+  readonly deleted: number;
   /** The number of lines that may hold a Consent, but could not be parsed. */
   readonly unreadable: number;
 };
@@ -137,12 +139,14 @@ export class FhirConsents {
     const current = this.#resources.filter(({ reference, recency }) => recency >= (this.#newest.get(reference) ?? 0));
     const attributed: (Entry & { readonly patientId: string })[] = [];
     let unattributed = 0;
+    let deleted = [...this.#deleted].filter((reference) => !this.#newest.has(reference)).length;
     for (const resource of current) {
       const entry = this.#entryNow(resource);
       if (entry === null) continue;
       const { ids, isCertain } = this.#patientsOf(resource);
       const restricts = hasSay(entry) && entry.decision !== 'consented';
       if (!isCertain && (restricts || (ids.length > 0 && hasSay(entry)))) unattributed++;
+      if (!isCertain && entry !== resource.entry) deleted++;
       // A refusal reaches everybody whom it may mean, but a consent only a patient who is certain.
       if (isCertain || restricts) attributed.push(...ids.map((patientId) => ({ ...entry, patientId })));
     }
@@ -154,6 +158,7 @@ export class FhirConsents {
       decisions: [...Map.groupBy(attributed, ({ patientId }) => patientId)].flatMap(([id, own]) => decisionOf(id, own)),
       kinds: kinds.toSorted((a, b) => b.resources - a.resources),
       unattributed,
+      deleted,
       unreadable: this.#unreadable,
     };
   }

@@ -23,8 +23,8 @@ export const versionOf = (resource: object): ResourceVersion => ({
 });
 
 /**
- * Returns the references, such as `Patient/p9`, that a Bundle deletes. Null for other resources, and for Bundles with any other kind of
- * entry.
+ * Returns the references, such as `Patient/p9`, that a Bundle deletes. That of a conditional delete is empty. Null for other resources,
+ * and for Bundles with any other kind of entry.
  */
 export function deletedBy(resource: unknown): readonly string[] | null {
   if (typeOf(resource) !== 'Bundle') return null;
@@ -37,9 +37,12 @@ export function isEnteredInError(resource: object): boolean {
   return [textAt(resource, 'status'), textAt(resource, 'docStatus'), ...codes].includes('entered-in-error');
 }
 
-const deletedIn = (entry: unknown): string =>
-  /(?:^|\/)([A-Za-z]+\/[A-Za-z0-9\-.]+)(?:\/_history\/[^/]+)?(?:\?.*)?$/.exec(textAt(entry, 'request', 'url'))?.[1] ??
-  '';
+/** A conditional delete has a search after the type (https://hl7.org/fhir/R4/http.html#delete), which may itself end like a reference. */
+function deletedIn(entry: unknown): string {
+  const [path = '', query] = textAt(entry, 'request', 'url').split('?');
+  if (query !== undefined && /(?:^|\/)[A-Z][A-Za-z]+$/.test(path)) return '';
+  return /(?:^|\/)([A-Za-z]+\/[A-Za-z0-9\-.]+)(?:\/_history\/[^/]+)?$/.exec(path)?.[1] ?? '';
+}
 
 const identifierKey = (type: string, identifier: unknown): string =>
   `${type}?identifier=${textAt(identifier, 'system')}|${textAt(identifier, 'value')}`;

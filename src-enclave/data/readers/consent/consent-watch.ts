@@ -31,6 +31,7 @@ import {
 } from './consent-decisions.ts';
 import { FhirConsents, type FhirDecision } from '../clinical/fhir-consent.ts';
 import { coveredPeriods } from '../clinical/fhir-coverage.ts';
+import { deletedBy } from '../clinical/fhir-versions.ts';
 import type { ConsentObserver, OtherSheet, SourceRecord } from '../source-types.ts';
 
 /** What one column, or one of `fhirRefusals`, says. */
@@ -77,6 +78,7 @@ export class ConsentWatch implements ConsentObserver {
   /** The number of hidden rows that have no patient ID, and a decision other than a consent. */
   #hiddenRefusals = 0;
   readonly #otherSheets = new Map<string, OtherSheet>();
+  #conditionalDeletes = 0;
   #isOfRedcap = false;
   #fhir: ReturnType<FhirConsents['result']> | null = null;
   readonly #ofFhirPatient = new Map<string, FhirDecision>();
@@ -110,6 +112,7 @@ export class ConsentWatch implements ConsentObserver {
   }
 
   addResource(resource: object): void {
+    for (const reference of deletedBy(resource) ?? []) if (reference === '') this.#conditionalDeletes++;
     if (!this.#ignored.includes(fhirRefusals.consent)) this.#resources.add(resource);
   }
 
@@ -184,9 +187,13 @@ export class ConsentWatch implements ConsentObserver {
   doubts(hasStoredLetters = false): ConsentFindings['doubts'] {
     // A decision without a patient ID concerns only its own letter, unless its row is one form of a REDCap record.
     const lines = hasStoredLetters || this.#isOfRedcap ? this.#hiddenRefusals : 0;
+    const requests = this.#conditionalDeletes;
+    const resources = this.fhir.deleted;
     return [
       ...Array.from(this.#otherSheets.values(), (found) => ({ kind: 'other-sheet', ...found }) as const),
       ...(lines > 0 ? [{ kind: 'hidden-refusals', lines } as const] : []),
+      ...(requests > 0 ? [{ kind: 'conditional-deletes', requests } as const] : []),
+      ...(resources > 0 ? [{ kind: 'deleted-consents', resources } as const] : []),
     ];
   }
 

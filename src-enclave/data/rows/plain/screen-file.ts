@@ -71,7 +71,8 @@ function expectAllRead(watch: ConsentWatch, rowErrors: number, path: string): vo
 
 /** @throws Failure data-invalid if the file says something that cannot be applied. Only an import can confirm that. */
 function expectNoDoubt(watch: ConsentWatch): void {
-  const [doubt] = watch.doubts();
+  // If the file records who has agreed, a patient whose Consent is gone is left out anyway.
+  const doubt = watch.doubts().find(({ kind }) => kind !== 'deleted-consents' || !watch.isOptIn);
   if (doubt !== undefined) throw failureFor('data-invalid', 'consentDoubtedInFile', { doubt: doubtSentence(doubt) });
 }
 
