@@ -1,14 +1,16 @@
-// Previews the first rows of a source, with identifiers redacted, for a data steward who asks to see them before the import reads the whole
-// file. The preview is never stored.
+// Previews the first rows of a source, with identifiers redacted, for a data steward who asks to see them before the import begins.
+// The preview is never stored.
 
 import type { ColumnUse } from '../../common/schemas/datasets/dataset.ts';
 import type { FirstRows } from '../../common/schemas/datasets/import-view.ts';
+import { patientColumns } from '../../common/schemas/datasets/patient-column.ts';
 import { overlap, withoutQuotes } from '../../common/schemas/tasks/spans/span-cell.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import { defaultMaskPolicy } from '../../common/schemas/datasets/masking.ts';
 import { maskWithEdits } from '../identifiers/redact-text.ts';
 import { columnLabel } from '../readers/column-identifiers.ts';
 import { ConsentWatch } from '../readers/consent/consent-watch.ts';
+import { readScreened } from '../readers/consent/read-screened.ts';
 import { readFirst } from '../readers/read-first.ts';
 import type { ReadOptions, SourceRecord } from '../readers/source-types.ts';
 import { IdentifierCells, type OwnIdentifier } from '../readers/own-identifiers.ts';
@@ -21,20 +23,33 @@ const maxTextLength = 2000;
 /** The number of rows in which a preview looks for letters that may be shown. A folder of documents is slow to read. */
 const maxSearchedRows = 20;
 
-/** Hides the letters of patients who have refused. `watch` finds the refusals in the file, and `isExcluded` knows the earlier ones. */
-export type PreviewConsent = { readonly watch: ConsentWatch; readonly isExcluded: (record: SourceRecord) => boolean };
+/** Hides the letters of patients who have refused. The watch finds the refusals in the file, and `isExcluded` knows the earlier ones. */
+export type PreviewConsent = {
+  readonly patientColumn: string | null;
+  readonly watchFor: (patientColumn: string | null) => ConsentWatch;
+  readonly isExcluded: (record: SourceRecord) => boolean;
+};
 
 async function firstRecords(path: string, options: ReadOptions, consent?: PreviewConsent) {
   const cells = new IdentifierCells();
-  const { watch = new ConsentWatch(null, []), isExcluded } = consent ?? {};
-  const records = await readFirst(path, { ...options, listsIdentifiers: true }, maxSearchedRows, undefined, watch);
+  const reading = { ...options, listsIdentifiers: true };
+  const first = await readFirst(path, reading, maxSearchedRows);
+  const columns = [...new Set(first.flatMap(({ fields }) => [...fields.keys()]))];
+  const patientColumn = consent?.patientColumn ?? patientColumns(columns)[0]?.name ?? null;
+  const watch = consent?.watchFor(patientColumn) ?? new ConsentWatch(patientColumn, []);
+  if (patientColumn === null) for (const [row, record] of first.entries()) watch.addRecord(record, row);
+  const records = patientColumn === null ? first : await readScreened(path, reading, maxSearchedRows, watch);
+  if (watch.doubts().length > 0) return { columns, records: [] };
   const shown = records.filter((record, row) => {
     const patientId = watch.patientIdOf(record);
-    // Without `consent`, nobody has said yet what the values mean, so one that is not understood may be a refusal.
-    if (consent === undefined && !watch.mayUse(patientId, row, 'use')) return false;
-    return !isExcluded?.(record) && ![...watch.sources.values()].some((source) => source.hasRefused(patientId, row));
+    // A value that is not understood yet may be a refusal.
+    if (!watch.mayUse(patientId, row, 'use') || consent?.isExcluded(record)) return false;
+    return ![...watch.sources.values()].some((source) => source.hasRefused(patientId, row));
   });
-  return shown.slice(0, maxRows).map((record) => ({ fields: record.fields, own: cells.of(record) }));
+  return {
+    columns,
+    records: shown.slice(0, maxRows).map((record) => ({ fields: record.fields, own: cells.of(record) })),
+  };
 }
 
 /**
@@ -50,7 +65,7 @@ export async function sampleRows(
   const columnOf = (use: ColumnUse): string | undefined =>
     Object.entries(columns).find(([, value]) => value === use)?.[0];
   const [text, pair, answer] = [columnOf('text'), columnOf('pair'), columnOf('answer')];
-  return (await firstRecords(path, options, consent)).map(({ fields, own }) => {
+  return (await firstRecords(path, options, consent)).records.map(({ fields, own }) => {
     const shown = (name: string | undefined): string => (name === undefined ? '' : masked(name, own, fields.get(name)));
     return { first: shown(text), second: pair === undefined ? null : shown(pair), outcome: shown(answer) };
   });
@@ -63,8 +78,7 @@ const maxCellLength = 120;
  * @throws Failure if the source cannot be read.
  */
 export async function firstRows(path: string, options: ReadOptions, consent?: PreviewConsent): Promise<FirstRows> {
-  const records = await firstRecords(path, options, consent);
-  const columns = [...new Set(records.flatMap(({ fields }) => [...fields.keys()]))];
+  const { columns, records } = await firstRecords(path, options, consent);
   const shown = (name: string, own: readonly OwnIdentifier[], value?: string): string => {
     const text = masked(name, own, value).replaceAll(/\s+/g, ' ');
     return text.length > maxCellLength ? `${text.slice(0, maxCellLength)}…` : text;

@@ -3,7 +3,7 @@
 import { identifySource } from './identify-source.ts';
 import { withoutRows } from './source-failure.ts';
 import { readSample } from './read-sample.ts';
-import type { ConsentObserver, ReadOptions, SourceRecord } from './source-types.ts';
+import type { ReadOptions, SourceRecord } from './source-types.ts';
 
 /**
  * Returns up to `count` records, and always at least one.
@@ -14,14 +14,10 @@ export async function readFirst(
   options: ReadOptions,
   count: number,
   signal?: AbortSignal,
-  consent?: ConsentObserver,
 ): Promise<readonly SourceRecord[]> {
   const source = await identifySource(path, options);
   const records: SourceRecord[] = [];
-  const { log } = await readSample(source, options, { signal, consent }, (record) => {
-    consent?.addRecord(record, records.length);
-    return records.push(record) < count;
-  });
+  const { log } = await readSample(source, options, { signal }, (record) => records.push(record) < count);
   if (records.length === 0) throw withoutRows(source.name, log.summary(true).notes);
   return records;
 }

@@ -20,13 +20,13 @@ const [maxLaterRows, maxBadRows] = [200, 20];
 export async function readSample(
   source: IdentifiedSource,
   options: ReadOptions,
-  { signal, consent }: Pick<ReadControls, 'signal' | 'consent'>,
+  { signal }: Pick<ReadControls, 'signal'>,
   take: (record: SourceRecord) => boolean,
 ): Promise<{ readonly log: RowLog; readonly sampledBytes: number }> {
   const pass = async (sampleBytes: number, maxRows: number) => {
     const log = new RowLog('skip', Number.POSITIVE_INFINITY);
     const progress = new ReadProgress({ signal }, () => log.rows);
-    for await (const record of source.read({ options, log, progress, consent, sampleBytes })) {
+    for await (const record of source.read({ options, log, progress, sampleBytes })) {
       log.accept(record.fields);
       if (!take(record) || log.rows === maxRows) break;
     }

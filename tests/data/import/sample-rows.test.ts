@@ -33,3 +33,26 @@ it('hides a row whose consent is not understood, until somebody has said what it
   writeFileSync(file, 'consent,letter\nrather not,The knee hurts.\nyes,The wound has healed.\n');
   expect((await firstRows(file, {})).rows).toEqual([['yes', 'The wound has healed.']]);
 });
+
+it.each([
+  ['consent', 'yes', 'no'],
+  ['status', 'active', 'withdrawn'],
+])('hides a patient whose refusal under %s stands further down', async (heading, agreed, refused) => {
+  const file = join(temporaryFolder(), 'clinic.csv');
+  const others = Array.from({ length: 30 }, (_, at) => `P${at + 2},${agreed},The wound has healed.`);
+  const lines = [
+    `patient_id,${heading},letter`,
+    `P1,${agreed},The knee hurts.`,
+    ...others,
+    `P1,${refused},Seen again.`,
+  ];
+  writeFileSync(file, `${lines.join('\n')}\n`);
+  const { rows } = await firstRows(file, {});
+  expect([...new Set(rows.map((cells) => cells[2]))]).toEqual(['The wound has healed.']);
+});
+
+it('lists the columns even if it shows no row', async () => {
+  const file = join(temporaryFolder(), 'clinic.csv');
+  writeFileSync(file, 'consent,letter\nno,The knee hurts.\n');
+  expect(await firstRows(file, {})).toEqual({ columns: ['consent', 'letter'], rows: [] });
+});

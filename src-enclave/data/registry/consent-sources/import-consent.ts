@@ -99,7 +99,8 @@ export function previewConsent(
   const secret = createSecretKey(vault.subkey('person-key'));
   const [patientColumn = null] = columnsFor(fields, 'person');
   return {
-    watch: watchFor(fields, createdAtMs),
+    patientColumn,
+    watchFor: (column) => watchFor(fields, column, createdAtMs),
     isExcluded: (record) => gates.some((gate) => gate.statusOf(patientOf(secret, record, patientColumn)) === 'refused'),
   };
 }

@@ -50,11 +50,11 @@ export type ConsentScan = {
 export const columnsFor = ({ columns }: ConsentFile['fields'], ...uses: readonly ColumnUse[]): string[] =>
   uses.flatMap((use) => Object.keys(columns).filter((name) => columns[name] === use));
 
-export function watchFor(fields: ConsentFile['fields'], nowMs: number): ConsentWatch {
+export function watchFor(fields: ConsentFile['fields'], patientColumn: string | null, nowMs: number): ConsentWatch {
   const { consent: { columns, fhirKinds, acceptsProposal } = {}, notConsent = [] } = fields;
   const ignored = [...columnsFor(fields, 'text', 'pair', 'answer', 'person'), ...notConsent];
   const options = { columns, fhirKinds, acceptsProposal, nowMs, redact: defaultMasked };
-  return new ConsentWatch(columnsFor(fields, 'person')[0] ?? null, ignored, options);
+  return new ConsentWatch(patientColumn, ignored, options);
 }
 
 /** A file with only decisions has no records, which is no error here. */
@@ -96,7 +96,8 @@ export async function scanConsent(
   nowMs: number,
   controls: ScanControls,
 ): Promise<ConsentScan> {
-  const watch = watchFor(file.fields, nowMs);
+  const [patientColumn = null] = columnsFor(file.fields, 'person');
+  const watch = watchFor(file.fields, patientColumn, nowMs);
   const secret = createSecretKey(vault.subkey('person-key'));
   const hashOf = (id: string): string => personHash(secret, id) ?? '';
   const patients = new Map<string, FilePatient>();
@@ -119,7 +120,6 @@ export async function scanConsent(
   let unreadableRows = 0;
   const onFinish: ReadControls['onFinish'] = ({ rowErrors }) => void (unreadableRows = rowErrors);
   const [text = ''] = columnsFor(file.fields, 'text');
-  const [patientColumn = null] = columnsFor(file.fields, 'person');
   const hasNothingToFind = patientColumn === null && file.fixedColumns && !watch.mayFindIn(file.fixedColumns);
   for await (const record of hasNothingToFind
     ? []
