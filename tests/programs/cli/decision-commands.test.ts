@@ -1,4 +1,5 @@
-// Tests the commands that lift refusals, and the terminal's questions about the kind of patient ID and about a version that drops letters.
+// Tests the commands that lift refusals or erase datasets, and the terminal's questions about the kind of patient ID and about a version
+// that drops letters.
 
 import { expect, it } from 'vitest';
 import { consentReadingWords } from '../../../src-enclave/common/i18n/consent-reading-messages.ts';
@@ -121,4 +122,13 @@ it('names the letters that return if a dataset gets another kind of ID', async (
   expect(await site.count('hips')).toBe(29);
   expect(await site.run(...change, '--confirm-doubts')).toEqual(succeeds(ofRowSeven));
   expect(await site.count('hips')).toBe(30);
+});
+
+it('erases a whole dataset only with --erase-all, and not because --keys is missing', async () => {
+  const site = await terminal();
+  const withdraw = ['consent', 'withdraw', '--yes', '--confirm-doubts'];
+  for (const flags of [['--dataset', 'notes'], ['--hospital'], [...site.keys, '--dataset', 'notes', '--erase-all']])
+    expect(await site.run(...withdraw, ...flags)).toEqual(stops('Nothing was withdrawn.'));
+  expect(await site.count('notes')).toBe(30);
+  expect(await site.run(...withdraw, '--dataset', 'notes', '--erase-all')).toEqual(succeeds('rows were erased'));
 });

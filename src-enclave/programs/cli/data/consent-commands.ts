@@ -42,7 +42,7 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
   if (action === 'grant') return await runDecision('consent', asked);
   if (action === 'opt-out' || action === 'keep' || action === 'narrow') return await runDecision(action, asked);
   if (action === 'withdraw') {
-    const isOfPatients = given['keys'] !== undefined && given['hospital'] !== true;
+    const isOfPatients = given['keys'] !== undefined && given['hospital'] !== true && given['eraseAll'] !== true;
     return isOfPatients ? await runDecision('refuse', asked) : await runWithdrawal(asked);
   }
   const body = action === 'add' ? await readJson(requiredText(given, 'from')) : null;

@@ -220,9 +220,10 @@ export const withdrawFlags: readonly FlagGroup[] = [
   idListGroup,
   [
     'Withdrawal:',
-    ['--dataset <name>', 'withdraw this whole dataset or, with --keys, only those patients from it'],
+    ['--dataset <name>', 'withdraw from this dataset only'],
     idKindFlag,
-    ['--hospital', 'withdraw all of this hospital’s datasets'],
+    ['--erase-all', 'withdraw and erase the whole dataset, instead of the patients in --keys'],
+    ['--hospital', 'with --erase-all, withdraw and erase all of this hospital’s datasets'],
     ['--require-match', 'withdraw nothing and exit with code 2 if any ID matches no patient'],
   ],
   issuedGroup,

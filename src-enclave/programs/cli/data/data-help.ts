@@ -57,7 +57,7 @@ export const consentExamples: Examples = [
   ['consent show --keys patient.txt'],
   ['consent id-kind hip-registry --dataset hips', 'keep a project’s own numbering apart'],
   ['consent narrow --keys people.txt --id-kind hospital', 'limit refusals that also reach an unrelated project'],
-  ['consent withdraw --dataset discharge-letters'],
+  ['consent withdraw --dataset discharge-letters --erase-all', 'withdraw and erase a whole dataset'],
   ['consent erase --keys people.txt', 'erase the stored letters of patients who have withdrawn'],
   ['consent retrain WC-0001', 'retrain the affected runs without the withdrawn rows'],
   ['consent settle WC-0001'],

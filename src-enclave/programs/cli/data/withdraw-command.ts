@@ -19,7 +19,10 @@ import { describeWithdrawal } from './withdrawal-messages.ts';
 export async function runWithdrawal(asked: Invocation): Promise<ExitCode> {
   const request = requestOf(asked.given);
   return await withConfirmation(asked, async (data, prompter) => {
-    await expectConfirmed(prompter, 'A withdrawal cannot be undone. Continue?');
+    await expectConfirmed(
+      prompter,
+      `Erase all rows of ${request.scope === 'dataset' ? request.dataset : 'every dataset'}? This cannot be undone.`,
+    );
     const options = { ...data, hospital: optionalText(asked.given, 'name') ?? undefined, nowMs: asked.context.nowMs };
     const { signed, ...found } = await data.log.use(async (log) => await withdraw(request, { ...options, log }));
     await finishWithdrawal(asked, data, signed, { fields: keysIn(found), lines: [] });
@@ -29,10 +32,12 @@ export async function runWithdrawal(asked: Invocation): Promise<ExitCode> {
 
 function requestOf(given: GivenFlags): WithdrawalRequest {
   const dataset = optionalText(given, 'dataset');
-  if (given['keys'] !== undefined || (given['hospital'] === true) === (dataset !== null))
+  const hasOneScope = (given['hospital'] === true) !== (dataset !== null);
+  // A forgotten --keys must not erase a dataset.
+  if (given['keys'] !== undefined || given['eraseAll'] !== true || !hasOneScope)
     throw new Failure(
       'option-invalid',
-      'Pass one of --keys FILE, --dataset NAME or --hospital. Only --keys and --dataset can be combined.',
+      'Nothing was withdrawn. To withdraw patients, pass --keys FILE without --hospital or --erase-all. To withdraw and erase whole datasets, pass --erase-all with either --dataset NAME or --hospital.',
     );
   if (['dryRun', 'column', 'date', 'idKind'].some((flag) => given[flag] !== undefined))
     throw new Failure(
