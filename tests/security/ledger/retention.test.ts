@@ -50,13 +50,16 @@ describe('retention', () => {
     expect(await verifyChain(folder, { deposited: early })).toMatchObject({ kind: 'intact', deposited: 'too-old' });
   });
 
-  it('keeps the newest withdrawal and what came after it, however old', async () => {
+  it.each([
+    { action: 'records.withdrawn', ids: { certificate: 'WC-0001' } },
+    { action: 'adapter.continued', ids: { ancestor: 'first' } },
+    { action: 'adapter.exported', ids: { run: 'first' } },
+    { action: 'run.started', ids: { dataset: 'letters', kind: 'join' } },
+  ] as const)('keeps $action and what came after it, however old', async (lasting) => {
     const folder = temporaryFolder();
     await writeChain(folder, 12);
     const chain = await openSmall(folder, { nowMs: ticking(startMs + 86_400_000) });
-    const withdrawn = { action: 'records.withdrawn', role: 'steward', outcome: 'done' } as const;
-    await chain.append({ ...withdrawn, ids: { certificate: 'WC-0001' } });
-    const { index } = await chain.append({ ...withdrawn, ids: { certificate: 'WC-0002' } });
+    const { index } = await chain.append({ ...lasting, role: 'steward', outcome: 'done' });
     for (let number = 13; number < 30; number++) await chain.append(event(number));
     const removed = await chain.retain({ beforeMs: startMs + 9 * 86_400_000 });
     await chain.close();

@@ -1,9 +1,9 @@
 // Describes the changes to the stored data that a restore must not undo. The same function applies a change when it is made and when it is
 // recovered from the audit log, so it must be safe to apply twice, and to stored data that lacks the datasets or runs that it names.
 //
-// To protect another kind of state, add a field to `changeSchema`, handle it in `applyChange` and `snapshotOf`, count it among the
-// withdrawals that the log's retention keeps, and write it with `recordChange`. An old snapshot can be applied to newer data, so a decision
-// that can be reversed must carry its date, and the later one must win.
+// To protect another kind of state, add a field to `changeSchema`, handle it in `applyChange` and `snapshotOf`, and write it with
+// `recordChange`. An old snapshot can be applied to newer data, so a decision that can be reversed must carry its date, and the later one
+// must win.
 
 import { z } from 'zod';
 import { datasetUseSchema } from '../../../common/schemas/datasets/dataset.ts';

@@ -7,6 +7,7 @@ import {
   type ReadAuditEvent,
 } from '../../../common/schemas/datasets/audit-event.ts';
 import { bookmarkSchema, type Bookmark } from '../../../security/ledger/bookmark.ts';
+import { isLasting } from '../../../security/ledger/lasting-events.ts';
 import type { AuditEntry } from '../../../security/ledger/read-chain.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 
@@ -19,14 +20,6 @@ export type LastingEntry = {
   readonly atMs: number;
   readonly event: ReadAuditEvent;
 };
-
-const lastingActions = /^(privacy\.|adapter\.|(records|consent)\.withdrawn$|dataset\.removed$|data\.reconciled$)/;
-
-function isLasting({ action, outcome, ids, hashes }: ReadAuditEvent): boolean {
-  if (hashes?.['attachment'] !== undefined || hashes?.['origin'] !== undefined) return true;
-  const isTraining = action.startsWith('run.') && ids?.['dataset'] !== undefined && ids['kind'] !== 'evaluate';
-  return isTraining ? outcome !== 'refused' : lastingActions.test(action);
-}
 
 /** Returns null for an entry on which no withdrawal, release check or privacy account depends. */
 export function lastingEntryOf({ hash, at, event: recorded }: AuditEntry): LastingEntry | null {

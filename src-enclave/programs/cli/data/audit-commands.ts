@@ -112,7 +112,7 @@ export async function runAuditCommand(action: AuditAction, asked: Invocation): P
       print(
         { removed },
         removed === null
-          ? 'No audit log file is old enough to remove.'
+          ? 'Nothing was removed. The oldest log file is too recent, or has entries on which withdrawals, exports or privacy budgets depend.'
           : `Removed entries ${formatCount(removed.entries.first)} to ${formatCount(removed.entries.last)}. A signed entry records the removal.`,
       );
       return exitCodes.ok;
