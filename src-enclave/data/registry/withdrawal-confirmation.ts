@@ -1,9 +1,11 @@
-// Keeps withdrawal certificates up to date, because they state "stopped" and "deleted" only once this has been observed. Unconfirmed items
-// are checked whenever certificates are read, and a certificate is signed again with new confirmations and any models produced since.
+// Keeps withdrawal certificates up to date, because they state "stopped", "deleted" and "erased" only once this has been observed.
+// Unconfirmed items are checked whenever certificates are read, and a certificate is signed again with new confirmations and any models
+// produced since.
 
 import { isDeepStrictEqual } from 'node:util';
 import { unconfirmedOf, type Certificate, type SignedCertificate } from '../../common/schemas/datasets/records.ts';
 import type { DatasetRegistry } from './datasets.ts';
+import { erasedWithdrawals } from './erasure/erased-withdrawals.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { areStatesDeleted, catchUp, isRunActive, removeStates } from './run-traces.ts';
 import { certificateOf, listCertificates, reissueCertificate } from './withdrawal.ts';
@@ -15,8 +17,9 @@ type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'log'>;
  * @throws Failure disk-full if a change cannot be logged.
  */
 export async function confirmedCertificates({ vault, datasets, log }: Registry): Promise<readonly SignedCertificate[]> {
+  const erased = erasedWithdrawals({ vault, datasets });
   for (const { certificate } of listCertificates(vault)) {
-    const now = await updatedCertificate(certificate, datasets);
+    const now = await updatedCertificate(certificate, datasets, erased.includes(certificate.id));
     if (isDeepStrictEqual(now, certificate)) continue;
     await log.use(async (chain) => {
       // Another program may have updated the certificate first.
@@ -27,7 +30,11 @@ export async function confirmedCertificates({ vault, datasets, log }: Registry):
   return listCertificates(vault);
 }
 
-async function updatedCertificate(certificate: Certificate, datasets: DatasetRegistry): Promise<Certificate> {
+async function updatedCertificate(
+  certificate: Certificate,
+  datasets: DatasetRegistry,
+  isErased: boolean,
+): Promise<Certificate> {
   const { runsStopping = [], hiddenStates, ...fromNowOn } = certificate.fromNowOn;
   const states = hiddenStates?.map(({ run, isDeleted }) => {
     const place = datasets.placeOf(run);
@@ -58,6 +65,7 @@ async function updatedCertificate(certificate: Certificate, datasets: DatasetReg
     ...certificate,
     fromNowOn: {
       ...fromNowOn,
+      contentErased: fromNowOn.contentErased || isErased,
       runsStopped: [...fromNowOn.runsStopped, ...runsStopping.filter((run) => !stopping.includes(run))],
       ...(stopping.length > 0 && { runsStopping: stopping }),
       ...(states !== undefined && { hiddenStates: states }),

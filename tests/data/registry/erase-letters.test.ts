@@ -11,6 +11,7 @@ import { missedIdentifierId } from '../../../src-enclave/common/schemas/datasets
 import { formSchema } from '../../../src-enclave/common/schemas/tasks/fields/form.ts';
 import { commitChange } from '../../../src-enclave/data/registry/consent/commit-change.ts';
 import { lookUpPatient } from '../../../src-enclave/data/registry/consent/look-up.ts';
+import { eraseDataset } from '../../../src-enclave/data/registry/erase-dataset.ts';
 import { eraseLetters } from '../../../src-enclave/data/registry/erasure/erase-letters.ts';
 import { findLetter } from '../../../src-enclave/data/registry/erasure/find-letter.ts';
 import { planErasure } from '../../../src-enclave/data/registry/erasure/plan-erasure.ts';
@@ -23,6 +24,7 @@ import { correctRow } from '../../../src-enclave/data/registry/table/correct-row
 import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
 import { keepValues } from '../../../src-enclave/data/registry/table/keep-values.ts';
 import { putDraft } from '../../../src-enclave/data/registry/table/value-drafts.ts';
+import { confirmedCertificates } from '../../../src-enclave/data/registry/withdrawal-confirmation.ts';
 import { changingSite, csvFields } from '../../support/changing-site.ts';
 import { collect } from '../../support/collect.ts';
 import { fhirFields, fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
@@ -88,7 +90,7 @@ it('erases one letter with its earlier texts from every version and question, an
       { dataset: 'smoker', rows: 1 },
     ],
     runs: [run],
-    signed: { certificate: { scope: 'letters' } },
+    signed: { certificate: { scope: 'letters', fromNowOn: { contentErased: true } } },
   });
   expect(await stored(site)).not.toContain('harpist');
   expect(await site.data.datasets.verify('notes', 1)).toBe(true);
@@ -138,6 +140,23 @@ it('erases a patient only after a withdrawal, and logs that without naming them'
   const log = files.map(({ name }) => readFileSync(join(folder, name), 'utf8')).join();
   expect(log).toContain('letters.erased');
   expect(log).not.toContain('"P-7"');
+});
+
+it('records in a withdrawal’s certificate that all its letters were erased, also after a restore', async () => {
+  const site = await changingSite(first());
+  const backup = await site.save('vault');
+  const areErased = async () =>
+    (await confirmedCertificates(site.data)).map(({ certificate }) => certificate.fromNowOn.contentErased);
+  await site.withdraw({ scope: 'list', keys: ['P-7', '003'], dataset: null });
+  await site.withdraw('P-7');
+  await site.withdraw('004');
+  await erase(site, withdrawn);
+  expect(await areErased()).toEqual([false, true, false]);
+  await site.putBack('vault', backup);
+  await erase(site, { ...withdrawn, keys: ['003'] });
+  expect(await areErased()).toEqual([true, true, false]);
+  await eraseDataset(site.data, 'notes', Date.now());
+  expect(await areErased()).toEqual([true, true, true]);
 });
 
 it('leaves another project’s patient alone, but carries the refusal to a project that imports the erased letter', async () => {

@@ -1,12 +1,16 @@
 // Compares the register before and after a change: which stored rows leave or return, and which runs have read those that leave.
 
-import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import { type DatasetCard, importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import { type Doubt, permitsUse } from '../../../common/schemas/datasets/patient-consent.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { type Registry, runsThatRead } from '../affected-runs.ts';
 import type { RowMark } from '../row-marks.ts';
 import type { KnownPatients } from './known-patients.ts';
 import type { Gates } from './named-patients.ts';
+import { type Certified, letterHash, packHashes } from './register-content.ts';
+import { ownHashes } from './row-gate.ts';
+
+export type CoveredLetters = Omit<Certified, 'certificate'>;
 
 /** Fewer patients than this can be most of a small dataset without any mistake. */
 const minDoubtfulPatients = 5;
@@ -24,6 +28,22 @@ function affectedRows({ before, after }: Gates, card: DatasetCard, marks: readon
     if (permitsUse(status)) return [];
     return before.permits(mark) || (status === 'refused' && before.statusOf(mark) !== status) ? row : [];
   });
+}
+
+/** Returns the letters that a certificate of the change covers. A patient who withdraws may have been left out before. */
+function coveredLetters(gates: Gates, { dataset, card, marks }: KnownPatients): CoveredLetters[] {
+  const { before, after } = gates;
+  const affected = new Set(affectedRows(gates, card, marks));
+  const withdrawsAgain = (mark: RowMark): boolean =>
+    before.statusOf(mark) === 'refused' &&
+    after
+      .decisionsUnder(ownHashes(mark))
+      .some(({ entry }) => entry.source.kind === 'withdrawal' && !before.entries.has(entry));
+  const hashes = marks.flatMap((mark, row) =>
+    affected.has(row) || withdrawsAgain(mark) ? letterHash({ ...mark, row }) : [],
+  );
+  if (hashes.length === 0) return [];
+  return [{ kind: 'certified', dataset, version: importedVersionOf(card), letters: packHashes(hashes) }];
 }
 
 function movedRows({ before, after }: Gates, { card, marks }: KnownPatients) {
@@ -61,6 +81,7 @@ export async function effectOnRows(
   const foundIn: string[] = [];
   const doubts: Doubt[] = [];
   const runs = new Map<string, readonly string[]>();
+  const covered: CoveredLetters[] = [];
   for (const [dataset, imports] of Map.groupBy(known, (one) => one.dataset)) {
     const gates = gatesOf(dataset);
     const { before, after } = gates;
@@ -86,7 +107,18 @@ export async function effectOnRows(
       const refusers = after.distinct(newest.leaving.filter((mark) => !after.permits(mark)));
       doubts.push(...doubtAbout(dataset, refusers.length, after.distinct(newest.inUse).length));
     }
+    covered.push(...imports.flatMap((one) => coveredLetters(gates, one)));
     runs.set(dataset, await runsThatRead(registry, dataset, (card, marks) => affectedRows(gates, card, marks)));
   }
-  return { ...leaving, letters: distinctLetters(letters), returning, returningRefusers, foundIn, moving, doubts, runs };
+  return {
+    ...leaving,
+    letters: distinctLetters(letters),
+    returning,
+    returningRefusers,
+    foundIn,
+    moving,
+    doubts,
+    runs,
+    covered,
+  };
 }

@@ -43,11 +43,12 @@ export async function commitLocked(
   let signed: SignedCertificate | null = null;
   if (isRequested || effect.rows > 0 || duties.touched.length > 0) {
     const certificate = nextCertificate(options.vault);
-    const register = items.map((item) =>
+    const register = items.map((item): RegisterItem =>
       item.kind === 'entry' && item.decision !== 'consented'
         ? { ...item, certificate: item.certificate ?? certificate }
         : item,
     );
+    register.push(...plan.covered.map((letters) => ({ ...letters, certificate })));
     const isOfOneDataset = (effect.foundIn ?? []).every((name) => name === dataset);
     const change = { ...options.more, register };
     const scope = certificateScope(statements, items);

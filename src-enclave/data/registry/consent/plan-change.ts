@@ -6,7 +6,7 @@ import type { ConsentStatus, Doubt, LetterPlaces } from '../../../common/schemas
 import { mayReadRows } from '../../../security/confinement/row-guard.ts';
 import { effectOnRuns, type Registry, type RunDuties } from '../affected-runs.ts';
 import type { UsePlace } from '../datasets.ts';
-import { doubtAbout, effectOnRows } from './change-effect.ts';
+import { type CoveredLetters, doubtAbout, effectOnRows } from './change-effect.ts';
 import { DraftChange, isList } from './draft-change.ts';
 import { carriedRefusals } from './file-patients.ts';
 import { identityDoubts } from './identity-doubts.ts';
@@ -44,6 +44,7 @@ export type ChangePlan = {
   readonly statusOf: (patient: RowPatient) => ConsentStatus;
   readonly effect: ChangeEffect;
   readonly duties: RunDuties;
+  readonly covered: readonly CoveredLetters[];
   /** What the steward should know about the patients' earlier decisions. */
   readonly notes: readonly DataNote[];
 };
@@ -81,7 +82,7 @@ export async function planChange(registry: Registry, request: RegisterRequest, n
   const stillConsenting = outweighedPatients(draft, gates, 'refused').length;
   if (stillConsenting > 0) notes.push(noteOf('refusals-outweighed', { patients: stillConsenting }));
   const items = draft.register.items.slice(stored.items.length);
-  const { runs, doubts, moving, returningRefusers, ...onRows } = await effectOnRows(
+  const { runs, covered, doubts, moving, returningRefusers, ...onRows } = await effectOnRows(
     registry,
     items.length === 0 ? [] : known,
     (name) => ({ before: new RowGate(stored, name, nowMs), after: draft.gateOf(name) }),
@@ -121,7 +122,7 @@ export async function planChange(registry: Registry, request: RegisterRequest, n
     ],
   };
   const idKind = register.idKindOf(dataset ?? '');
-  return { items, idKind, statusOf: (patient) => gate.statusOf(patient), effect, duties, notes };
+  return { items, idKind, statusOf: (patient) => gate.statusOf(patient), effect, duties, covered, notes };
 }
 
 /** A dataset without a known kind of ID, such as one that a restore has lost, may be about the same patients. */

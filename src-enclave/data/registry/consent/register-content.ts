@@ -92,6 +92,21 @@ export type Numbering = z.infer<typeof numberingSchema>;
 /** Says that `dataset` is a further question about the letters of the dataset `of`. Every decision then applies to both. */
 const questionSchema = z.object({ kind: z.literal('question'), dataset: z.string(), of: z.string() });
 
+/** Lists the stored letters of one import that a withdrawal's certificate covers, so that it can record their erasure. */
+const certifiedSchema = z.object({
+  kind: z.literal('certified'),
+  certificate: z.string(),
+  dataset: z.string(),
+  /** The version that was imported. */
+  version: z.int(),
+  /** The result of `packHashes` for each letter's `letterHash`. */
+  letters: z.string(),
+});
+export type Certified = z.infer<typeof certifiedSchema>;
+
+/** Identifies a stored letter by its position, text and patient, all of which an erasure keeps. */
+export const letterHash = ({ row, text, person }: ErasedLetter): number => (row + text + (person ?? 0)) % 2 ** 52;
+
 export const registerItemSchema = z.discriminatedUnion('kind', [
   entrySchema,
   statementSchema,
@@ -101,6 +116,7 @@ export const registerItemSchema = z.discriminatedUnion('kind', [
   removalSchema,
   numberingSchema,
   questionSchema,
+  certifiedSchema,
 ]);
 export type RegisterItem = z.infer<typeof registerItemSchema>;
 

@@ -6,6 +6,7 @@ import { commitChange } from '../consent/commit-change.ts';
 import { withholdValues } from '../consent/withheld-values.ts';
 import { recordChange } from '../history/record-change.ts';
 import type { Stores } from '../stores.ts';
+import { confirmedCertificates } from '../withdrawal-confirmation.ts';
 import { finishErasures } from './finish-erasures.ts';
 import type { ErasurePlan } from './plan-erasure.ts';
 
@@ -29,5 +30,6 @@ export async function eraseLetters(data: Stores, { summary, items, withdrawal }:
   await withholdValues(data);
   const damaged = await finishErasures(data);
   if (damaged.length > 0) throw failureFor('dataset-damaged', 'erasureIncomplete', { datasets: damaged });
-  return committed?.signed ?? null;
+  const id = committed?.signed?.certificate.id;
+  return (await confirmedCertificates(data)).findLast(({ certificate }) => certificate.id === id) ?? null;
 }

@@ -84,12 +84,18 @@ async function emptyRows(store: Store, dataset: string): Promise<boolean> {
   return isComplete;
 }
 
+/** Returns the IDs (`itemId`) of the register's erasures that have been carried out. */
+export function finishedErasures({ database }: Vault): Set<string> {
+  const finished = database.all('select id from finished_erasure', [], z.object({ id: z.string() }));
+  return new Set(finished.map(({ id }) => id));
+}
+
 /** Carries out the register's unfinished erasures. Returns the datasets whose damage prevents that. @throws Failure disk-full. */
 export async function finishErasures(store: Store): Promise<string[]> {
   const { database } = store.vault;
-  const finished = database.all('select id from finished_erasure', [], z.object({ id: z.string() }));
+  const finished = finishedErasures(store.vault);
   const open = store.datasets.consent.register.items.flatMap((item) =>
-    item.kind === 'removal' && item.erased && !finished.some(({ id }) => id === itemId(item)) ? item : [],
+    item.kind === 'removal' && item.erased && !finished.has(itemId(item)) ? item : [],
   );
   const damaged: string[] = [];
   if (open.length === 0) return damaged;

@@ -104,7 +104,9 @@ async function completeLog(stores: Stores, logged: readonly Logged[], unknownSin
   const counts = {
     entries: lacking.length,
     withdrawals: snapshot.certificates.length + snapshot.erased.length + snapshot.withdrawnPermissions.length,
-    decisions: snapshot.register.filter(({ kind }) => !['numbering', 'question', 'statement'].includes(kind)).length,
+    decisions: snapshot.register.filter(
+      ({ kind }) => !['numbering', 'question', 'statement', 'certified'].includes(kind),
+    ).length,
     runs: snapshot.uses.length,
     ...(unknownSinceMs !== null && { unknownSinceMs, certificateSeries: newSeries(vault) }),
   };
