@@ -53,6 +53,8 @@ type BegunRun = {
    * finished.
    */
   readonly again?: Retraining | undefined;
+  /** True if the run trains only with differential privacy. */
+  readonly isPrivate?: boolean;
   /** Set for a study, whose model leaves without an export. */
   readonly model?: StudyModel;
 };
@@ -173,7 +175,7 @@ async function openDataset(
     action: AuditEvent['action'],
     outcome: AuditEvent['outcome'],
     run: string,
-    model?: StudyModel,
+    { model, isPrivate }: { model?: StudyModel | undefined; isPrivate?: boolean | undefined } = {},
   ): AuditEvent => ({
     action,
     role: 'researcher',
@@ -181,7 +183,11 @@ async function openDataset(
     study,
     object: { kind: 'run', id: run },
     ids: { dataset, kind },
-    counts: { version, ...(model && { listsWords: Number(model.listsWords) }) },
+    counts: {
+      version,
+      ...(isPrivate !== undefined && { isPrivate: Number(isPrivate) }),
+      ...(model && { listsWords: Number(model.listsWords) }),
+    },
     hashes: { content: card.contentSha256, ...(model && { hospitals: model.hospitals }) },
   });
   let permission: OpenDataset['permission'];
@@ -265,7 +271,7 @@ async function openDataset(
       rowsUsed = Object.values(found.examples).reduce((sum, part) => sum + part.length, 0);
       return found;
     },
-    begin: async ({ run: wanted, folder, isResumed, again = null, model }) => {
+    begin: async ({ run: wanted, folder, isResumed, again = null, model, isPrivate }) => {
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(datasets.stoppedBy(name), request);
       const atStart = isResumed ? await skippedRows(data, name, card) : null;
@@ -284,7 +290,7 @@ async function openDataset(
         throw failureFor('run-invalid', 'resumeWithdrawn', { dataset });
       }
       if (model) await expectRoundsMayLeave({ dataset, version, run: name }, model, data);
-      const event = audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, model);
+      const event = audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, { model, isPrivate });
       if (isLearnedFrom) {
         const use = { run: name, dataset, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again };
         const consent = await consentAtStart(data, name, card);

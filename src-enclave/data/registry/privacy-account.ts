@@ -55,6 +55,7 @@ class Spending {
   readonly runs = new Map<string, Map<string, Party>>();
   /** The most recent budget of each dataset. */
   readonly #budgets = new Map<string, WantedPrivacy & { readonly atMs: number }>();
+  /** The runs that may have trained without differential privacy. One that has spent ε did not. */
   readonly #learned = new Set<string>();
   /**
    * The runs that were resumed. A run that the privacy budget refused counts as not having trained only if it was never resumed, because
@@ -95,7 +96,10 @@ class Spending {
         delta: counts.delta / auditScales.delta,
       });
     }
-    if (action === 'run.started' && ids?.['kind'] !== 'evaluate') this.#learned.add(run);
+    const isPrivate = event.counts?.['isPrivate'];
+    if (action === 'run.started' && ids?.['kind'] !== 'evaluate' && isPrivate !== 1) this.#learned.add(run);
+    // A hospital may resume a study without the ε with which it had started.
+    if (action === 'run.resumed' && isPrivate === 0) this.#learned.add(run);
     if (action === 'run.resumed') this.#resumed.add(run);
     if (action !== 'privacy.spent') return;
     const { counts, ids: of } = spentSchema.parse(event);

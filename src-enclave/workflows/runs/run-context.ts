@@ -173,6 +173,7 @@ export class RunContext {
       folder: resolve(path),
       isResumed: resumed !== null,
       again: options.again,
+      isPrivate: Boolean(prepared.plan.privacy),
     });
     await expectPrivacy(prepared);
     const described = { options, lineage: lineageOf(prepared, options, path, run) };

@@ -30,6 +30,8 @@ export type StudyUse = Part & {
   /** The name of the study in the hospital's permission records. */
   readonly study: string;
   readonly termsHash: string;
+  /** The hospital's own ε, if it has chosen one. */
+  readonly epsilon?: number | undefined;
   /** True if the rows are used only to measure the benefit of joining. No model that is trained on them is kept. */
   readonly isCompared: boolean;
 };
@@ -44,9 +46,19 @@ export async function runOfStudy({ folder, terms, hospital }: Part): Promise<{ r
   return { run: `study-${terms.id}-${hospital}`, isResumed: (await eventsOfFolder(folder)).length > 0 };
 }
 
-async function modelOf({ terms, hospital, folder }: StudyUse): Promise<StudyModel> {
-  const { recipe, counts, hospitals, linear, keepsModel, privacy } = decodeTerms(terms);
-  const isTrainedHere = counts?.given === undefined && counts?.validators?.includes(hospital) !== true;
+/** False if the hospital only validates a model. */
+function trainsHere({ terms, hospital }: StudyUse): boolean {
+  const { counts } = decodeTerms(terms);
+  return counts?.given === undefined && counts?.validators?.includes(hospital) !== true;
+}
+
+const trainsPrivately = (use: StudyUse): boolean =>
+  trainsHere(use) && (decodeTerms(use.terms).privacy ?? use.epsilon) !== undefined;
+
+async function modelOf(use: StudyUse): Promise<StudyModel> {
+  const { terms, folder } = use;
+  const { recipe, hospitals, linear, keepsModel, privacy } = decodeTerms(terms);
+  const isTrainedHere = trainsHere(use);
   const hasWords = linear?.words === true && !keepsModel;
   const hasTokens = trainsEmbeddings(recipe) && privacy === undefined;
   const listsTokensAgain =
@@ -78,7 +90,13 @@ export class StudyPermit implements Permit {
     const name = await dataset.begin(
       isCompared
         ? { run: `${run}-alone`, folder: null, isResumed: false }
-        : { run, folder: resolve(folder), isResumed, model: await modelOf(this.#use) },
+        : {
+            run,
+            folder: resolve(folder),
+            isResumed,
+            isPrivate: trainsPrivately(this.#use),
+            model: await modelOf(this.#use),
+          },
     );
     this.#dataset = dataset;
     // The local-only model is trained without differential privacy, so check now: a dataset with a privacy budget does not allow that.

@@ -178,7 +178,7 @@ async function join(
   };
   const { threads } = job;
   const { dataset } = job.data;
-  const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
+  const part = { folder: link.folder, terms, hospital, termsHash, epsilon: agreement.epsilon, isCompared: isComparing };
   const permit =
     agreement.data && 'dataset' in agreement.data ? new StudyPermit(open, { ...part, ...agreement.data }) : null;
   if (job.engine === undefined && shielding === null) await probeGpu(context.storeRoot, threads);

@@ -111,7 +111,8 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     const { hospital, terms } = await recordOf(id);
     if (agreement.data === null || !('dataset' in agreement.data))
       throw new TypeError('this study does not use a registered dataset');
-    return { ...agreement.data, termsHash: agreement.termsHash, folder: folder.path, terms, hospital };
+    const { termsHash, epsilon } = agreement;
+    return { ...agreement.data, termsHash, epsilon, folder: folder.path, terms, hospital };
   });
 
   const handlers: StudyService['handlers'] = {

@@ -99,6 +99,7 @@ export const activity: Translation<typeof english> = {
       letters: 'Briefe',
       reviewed: 'geprüfte Formulare',
       responses: 'Antworten',
+      isPrivate: 'Differential Privacy (1 = ja)',
       listsWords: 'Modell enthält eine Wortliste (1 = ja)',
       unchecked: 'nicht mit Widerrufen oder früheren Exporten abgeglichen (1 = ja)',
       allowWithdrawn: 'trotz Widerruf exportiert (1 = ja)',

@@ -95,6 +95,7 @@ export const activity = {
       letters: 'letters',
       reviewed: 'reviewed forms',
       responses: 'responses',
+      isPrivate: 'differential privacy (1 = yes)',
       listsWords: 'model lists words (1 = yes)',
       unchecked: 'not checked against withdrawals or earlier exports (1 = yes)',
       allowWithdrawn: 'exported despite a withdrawal (1 = yes)',
