@@ -2,11 +2,13 @@
 // first label as it was when the sample was drawn, so resolving a disagreement never changes κ.
 
 import { z } from 'zod';
-import { type TableOwner, tableVersionOf } from '../../common/schemas/datasets/dataset.ts';
+import { type DatasetCard, type TableOwner, tableVersionOf } from '../../common/schemas/datasets/dataset.ts';
 import { labelStateSchema } from '../../common/schemas/datasets/labelling.ts';
 import { cohensKappa, type Agreement } from '../../common/schemas/results/kappa.ts';
 import type { Vault } from '../../security/storage/vault.ts';
+import { lineageOf } from './additions/table-lineage.ts';
 import { storedLabelsSchema } from './given-labels.ts';
+import { type Store, tableVersions } from './versions/earlier-imports.ts';
 
 const secondSchema = z.object({
   row: z.int(),
@@ -83,7 +85,11 @@ export class SecondLabels {
  * a multi-label task, each set of labels is one category.
  * @param card The version that was imported for labelling, or any labelled version of it.
  */
-export function datasetAgreement(vault: Pick<Vault, 'database'>, card: TableOwner): Agreement | null {
-  const compared = new SecondLabels(vault, card).compared();
+export function datasetAgreement(store: Store, card: DatasetCard): Agreement | null {
+  // A sign-off that redacts further identifiers moves the labels to a copy of the version.
+  const holder = tableVersions(store, card.dataset).find((table) =>
+    lineageOf(store, table).some(({ version }) => version === tableVersionOf(card)),
+  );
+  const compared = new SecondLabels(store.vault, holder ?? card).compared();
   return cohensKappa(compared.map(({ firstLabels, labels }) => [firstLabels.join(), labels.join()]));
 }

@@ -75,7 +75,7 @@ it('measures κ on the labels as they were before any disagreement was resolved'
   ]);
   await expect(labels.answerSample({ dataset, row: 3, state: 'given', labels: [0] })).rejects.toMatchObject(refusal);
   await service.handlers.labelling.keep({ dataset });
-  expect([after.overall, datasetAgreement(data.vault, data.datasets.version(dataset, 2).card)]).toEqual([
+  expect([after.overall, datasetAgreement(data, data.datasets.version(dataset, 2).card)]).toEqual([
     before.overall,
     before.overall,
   ]);
@@ -210,5 +210,5 @@ it('reviews the labels in a data folder of a released version', async () => {
   );
   expect([matches, rows[0]]).toMatchObject([14, { id: null, status: 'imported' }]);
   await list.decide({ row: 0, labels: list.get(0).labels, by, resolves: false }, nowMs());
-  expect([list.reviewed()(list.get(0)), datasetAgreement(data.vault, list.card)]).toEqual([true, null]);
+  expect([list.reviewed()(list.get(0)), datasetAgreement(data, list.card)]).toEqual([true, null]);
 });

@@ -110,7 +110,7 @@ export class LabelReview extends LabelQueue<RowAnswer, RowAnswer> {
       cohensKappa(compared.map(({ firstLabels, labels }) => [firstLabels.includes(label), labels.includes(label)]));
     return {
       unfinished: this.#unfinished().progress,
-      overall: datasetAgreement(this.#data.vault, card),
+      overall: datasetAgreement(this.#data, card),
       byLabel: hasLabelSets(card.task) ? names.flatMap((_, label) => ofLabel(label) ?? []) : [],
       skipped: this.#second.all().filter(({ isFinal, state }) => isFinal && state === 'skipped').length,
       disagreements: compared

@@ -66,7 +66,7 @@ async function datasetOf(vault: DataVault, name: string | undefined, { id }: Loc
   const card = datasets.find(dataset, version === undefined ? null : Number(version))?.card;
   if (card === undefined) return null;
   const imported = datasets.find(dataset, importedVersionOf(card))?.card ?? card;
-  const measured = datasetAgreement(open, card);
+  const measured = datasetAgreement({ vault: open, datasets }, card);
   const agreement = measured?.kappa ? { kappa: measured.kappa.value, rows: measured.n } : null;
   const use = datasets.usesOf(dataset).findLast(({ run }) => modelIdOf({ datasets }, run) === id);
   return {
