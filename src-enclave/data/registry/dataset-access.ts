@@ -12,6 +12,7 @@ import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { Permission, Retraining } from '../../common/schemas/datasets/records.ts';
 import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import { grantJson } from '../../security/storage/key-grant.ts';
+import { hasUnappliedMerges } from './additions/merged-patients.ts';
 import { type StudyModel, expectRoundsMayLeave } from './close-releases.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { permissionFor, requirePermission } from './permission.ts';
@@ -274,6 +275,9 @@ async function openDataset(
     begin: async ({ run: wanted, folder, isResumed, again = null, model, isPrivate }) => {
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(datasets.stoppedBy(name), request);
+      // A merge from an import, a restore or a change of the kind of ID has not made a new version yet (additions/apply-merges.ts).
+      if (!isResumed && version === findDataset(data, dataset).version && (await hasUnappliedMerges(data, card)))
+        throw failureFor('not-permitted', 'mergesUnapplied', { title: card.title });
       const atStart = isResumed ? await skippedRows(data, name, card) : null;
       if (rowsUsed === null) {
         skipped = atStart ?? skipped;

@@ -1,4 +1,4 @@
-// Tests that a retraction reaches every dataset that has the letter, and that its certificate is never hidden.
+// Tests that a retraction or a merge of patients reaches every dataset that it concerns, and that a certificate is never hidden.
 
 import { expect, it, vi } from 'vitest';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
@@ -35,6 +35,26 @@ it('does the same when the export is imported as a new version', async () => {
   const { site, leftSecond } = await twoDatasets();
   await site.importAgain(jsonLinesFile(january.with(2, inError)));
   expect(await leftSecond()).toBe(1);
+});
+
+it.each(['added', 'imported'])('never trains on a merged patient in two sets after an export is %s', async (how) => {
+  const { site } = await twoDatasets();
+  const { datasets } = site.data;
+  const marksOfSecond = async () => [...(await datasets.marks.of(datasets.version('second', null).card))];
+  const before = await marksOfSecond();
+  const [train = 0, test = 0] = ['train', 'test'].map((set) => before.findIndex(({ part }) => part === set));
+  const link = [{ type: 'replaced-by', other: { reference: `Patient/p${test}` } }];
+  const merging = jsonLinesFile([...january, { resourceType: 'Patient', id: `p${train}`, link }]);
+  if (how === 'imported') {
+    await site.importAgain(merging);
+    await expect(site.train('refused', 'second')).rejects.toThrow('two IDs that have been merged');
+  }
+  await site.add(merging);
+  const after = await marksOfSecond();
+  expect(after[test]).toMatchObject({ part: 'train', person: after[train]?.person });
+  await site.train('permitted', 'second');
+  await site.add(merging);
+  expect(datasets.versionsOf('second')).toHaveLength(2);
 });
 
 it('leaves a letter alone that only has the same ID in another system', async () => {

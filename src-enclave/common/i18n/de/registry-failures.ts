@@ -11,6 +11,8 @@ export const registryFailures = {
     'Das Audit-Protokoll enthält einen Widerruf oder eine Löschung, die in den gespeicherten Daten fehlt ({{record}}). Erfassen Sie den Vorgang erneut und markieren Sie ihn dann auf der Widerrufsseite als geklärt.',
   nothingToSettle:
     'In den gespeicherten Daten fehlt kein Widerruf und keine Löschung mit der ID {{id}}. Prüfen Sie die ID.',
+  mergesUnapplied:
+    '{{title}} enthält einen Patienten unter zwei IDs, die zusammengeführt wurden. Er könnte daher im Trainings- und im Testdatensatz vorkommen. Fügen Sie dem Datensatz eine Datei hinzu, um das zu korrigieren. Eine bereits enthaltene Datei genügt.',
   resumeWithdrawn:
     'Dieser Lauf lässt sich nicht fortsetzen, weil seit seinem Start Patientendaten in {{dataset}} widerrufen wurden oder Patienten erneut eingewilligt haben. Starten Sie einen neuen Lauf. Er verwendet die erlaubten Zeilen.',
   withdrawn: 'Patientendaten in {{dataset}} widerrufen wurden ({{certificate}})',

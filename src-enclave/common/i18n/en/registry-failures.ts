@@ -10,6 +10,8 @@ export const registryFailures = {
   withdrawalMissing:
     'the audit log records a withdrawal or erasure that the stored data lacks ({{record}}). Enter it again, and then mark it as settled on the app’s withdrawal page.',
   nothingToSettle: 'No withdrawal or erasure with the ID {{id}} is missing from the stored data. Check the ID.',
+  mergesUnapplied:
+    '{{title}} has a patient under two IDs that have been merged, who could be in both the training set and the test set. To correct that, add a file to the dataset. A file that it already has is enough.',
   resumeWithdrawn:
     'This run cannot be resumed, because patients were withdrawn from {{dataset}} after it began, or have consented again. Start a new run, which will use the permitted rows.',
   withdrawn: 'patients were withdrawn from {{dataset}} ({{certificate}})',

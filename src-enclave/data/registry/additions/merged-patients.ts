@@ -1,6 +1,8 @@
 // Tells which patient IDs denote one person, by the register's links and those that a file is about to add.
 
+import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { personHash } from '../../../security/storage/person-key.ts';
+import { readableMarks } from '../consent/known-patients.ts';
 import type { RowPatient } from '../consent/register-request.ts';
 import { type HashGroups, groupsIn } from '../consent/hash-groups.ts';
 import { type Patient, ownHashes } from '../consent/row-gate.ts';
@@ -55,4 +57,19 @@ export class MergedPatients {
     this.#firstIds.set(group, first);
     return { ...row, ...first };
   }
+}
+
+/** True if a version has a usable patient under several merged IDs, which training would take for several patients. It reads row marks. */
+export async function hasUnappliedMerges(
+  store: Pick<Registry, 'vault' | 'datasets'>,
+  card: DatasetCard,
+): Promise<boolean> {
+  const gate = store.datasets.consent.gateOf(card.dataset);
+  if (gate.groups.size === 0) return false;
+  const patients = new MergedPatients(store, card.dataset);
+  const groups = Map.groupBy((await readableMarks(store, card)) ?? [], (mark) => patients.groupOf(mark));
+  groups.delete(null);
+  return [...groups.values()].some(
+    (marks) => new Set(marks.flatMap((mark) => (gate.permits(mark) ? mark.person : []))).size > 1,
+  );
 }

@@ -9,6 +9,7 @@ import type { RowValue } from '../../import/build-content.ts';
 import { noteUnstored } from '../consent/unstored-patients.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { putRowValues } from '../row-values.ts';
+import { applyMerges } from './apply-merges.ts';
 import { recordFile } from './dataset-files.ts';
 import { expectConfirmedReading } from '../consent-sources/addition-consent.ts';
 import { keepNotConsent } from './import-choices.ts';
@@ -108,5 +109,6 @@ export async function commitAddition(
   // The file's decisions are in the register by now, which the other plans have already taken into account.
   for (const other of plan.others)
     await storeForQuestion(data, { ...other, mark: changeMark(data, other.card.dataset) }, atMs, onCertified);
+  await applyMerges(data, atMs);
   return { card: data.datasets.version(plan.card.dataset, null).card, signed };
 }
