@@ -1,7 +1,7 @@
 // A study loses a hospital, and its office continues it with one command or call on the same server. The hospitals are real processes.
 
 import { spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { officeViewSchema } from '../../../src-enclave/common/schemas/study/office.ts';
 import { termsSchema } from '../../../src-enclave/common/schemas/study/study.ts';
 import { continueForApp } from '../../../src-enclave/programs/office/continue-for-app.ts';
+import { openAuditLog } from '../../../src-enclave/security/ledger/audit-log.ts';
 import { builtProgram } from '../../support/built-programs.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { wordsOf } from '../../support/command-words.ts';
@@ -114,6 +115,14 @@ it('continues a study without the hospital that left, from its last model and wi
   const earlier = { folder: join(folder, 'padded'), passphrase: [] };
   const work = { kind: 'continue', earlier, view: ended, folder: join(folder, 'never'), dataRoot: folder } as const;
   await expect(continueForApp(work, 1)).rejects.toThrow(/needs new ones. Continue it on the command line/);
+
+  // It also does so if this computer has stored data against which the model must be checked.
+  const dataRoot = join(folder, 'office-home');
+  const log = openAuditLog(join(dataRoot, 'ledger'), Date.now);
+  await log.append({ action: 'records.withdrawn', role: 'steward', outcome: 'done' });
+  const unchecked = { ...work, dataRoot, earlier: { ...earlier, folder: join(folder, 'one') } };
+  await expect(continueForApp(unchecked, 1)).rejects.toThrow(/must be checked against its withdrawals/);
+  expect(existsSync(work.folder)).toBe(false);
 
   const after = `--after one --title Two --hospitals ${others.join()} ${training}`;
   const omitting = madeSchema.parse(await run('office', `study two ${after}`));
