@@ -37,7 +37,8 @@ it('does the same when the export is imported as a new version', async () => {
   expect(await leftSecond()).toBe(1);
 });
 
-it.each(['added', 'imported'])('never trains on a merged patient in two sets after an export is %s', async (how) => {
+/** Returns two datasets, and an export that merges a training patient of the second with a test patient. */
+async function withMergingExport() {
   const { site } = await twoDatasets();
   const { datasets } = site.data;
   const marksOfSecond = async () => [...(await datasets.marks.of(datasets.version('second', null).card))];
@@ -45,16 +46,25 @@ it.each(['added', 'imported'])('never trains on a merged patient in two sets aft
   const [train = 0, test = 0] = ['train', 'test'].map((set) => before.findIndex(({ part }) => part === set));
   const link = [{ type: 'replaced-by', other: { reference: `Patient/p${test}` } }];
   const merging = jsonLinesFile([...january, { resourceType: 'Patient', id: `p${train}`, link }]);
-  if (how === 'imported') {
-    await site.importAgain(merging);
-    await expect(site.train('refused', 'second')).rejects.toThrow('two IDs that have been merged');
-  }
+  return { site, merging, marksOfSecond, train, test };
+}
+
+it('refuses to train on a patient whom an import has merged, until a file is added', async () => {
+  const { site, merging } = await withMergingExport();
+  await site.importAgain(merging);
+  await expect(site.train('refused', 'second')).rejects.toThrow('two IDs that have been merged');
+  await site.add(merging);
+  await site.train('permitted', 'second');
+});
+
+it('puts a patient whom an added file merges into one set of every dataset', async () => {
+  const { site, merging, marksOfSecond, train, test } = await withMergingExport();
   await site.add(merging);
   const after = await marksOfSecond();
   expect(after[test]).toMatchObject({ part: 'train', person: after[train]?.person });
   await site.train('permitted', 'second');
   await site.add(merging);
-  expect(datasets.versionsOf('second')).toHaveLength(2);
+  expect(site.data.datasets.versionsOf('second')).toHaveLength(2);
 });
 
 it('leaves a letter alone that only has the same ID in another system', async () => {

@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { predictedSchema } from '../../../src-enclave/common/schemas/results/predictions.ts';
 import { createModelTrials } from '../../../src-enclave/programs/desktop/models/model-trials.ts';
 import { openRunFiles } from '../../../src-enclave/programs/desktop/runs/run-files.ts';
 import { RunManager } from '../../../src-enclave/programs/desktop/runs/run-manager.ts';
@@ -70,7 +71,7 @@ it('makes predictions with the model of a study', async () => {
   });
   const columns = { text: 'Question', pair: null, id: 'Case no', label: 'Truth' };
   const asked = { ...tried, path, folder: home, request: { reading, columns, format: 'csv', language: 'de' } } as const;
-  const { summary, saved } = await handlers.predict(asked);
+  const { summary, saved } = predictedSchema.parse(await handlers.predict(asked));
   expect(summary).toMatchObject({ rows: 3, withoutText: 1, shift: null, isMasked: true });
   expect(told.at(-1)).toMatchObject({ done: 3, of: 3 });
   const lines = readFileSync(join(home, saved.fileName), 'utf8').split('\r\n');
@@ -84,4 +85,9 @@ it('makes predictions with the model of a study', async () => {
     saved: { fileName: 'answers-cases-2.csv' },
     summary: { truncated: 1 },
   });
+
+  writeFileSync(path, `Case no,Question,Truth,Consent\n1,${typed.text},true,yes\n2,${typed.text},true,B\n`);
+  expect(await handlers.predict(asked)).toMatchObject({ question: { kind: 'consent', values: [{ value: 'b' }] } });
+  const answered = { ...asked, request: { ...asked.request, answers: { consentValues: 'Consent::b=refused' } } };
+  expect(await handlers.predict(answered)).toMatchObject({ summary: { rows: 1 } });
 });
