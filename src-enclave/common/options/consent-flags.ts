@@ -50,9 +50,13 @@ function withColumnFlags(answer: ConsentAnswer, flags: SourceFlags): ConsentAnsw
   return chosen;
 }
 
+/** Splits `--not-consent`. A sheet's name may contain commas, so it ends only where the next sheet begins. */
+const sourcesIn = (text: string): string[] =>
+  text.split(/,\s*(?=sheet:)/).flatMap((part) => (part.startsWith('sheet:') ? part : part.split(/,(?![^()]*\))/)));
+
 /** Adds the flags to an answer, which is returned unchanged if there are none. @throws Failure option-invalid. */
 export const withSourceFlags = (answer: ConsentAnswer, flags: SourceFlags): ConsentAnswer =>
-  (flags.notConsent?.split(/,(?![^()]*\))/) ?? []).reduce(
+  (typeof flags.notConsent === 'string' ? sourcesIn(flags.notConsent) : []).reduce(
     (rest, column) => withoutSource(rest, column.trim()),
     withColumnFlags(answer, flags),
   );

@@ -38,7 +38,8 @@ async function firstRecords(path: string, options: ReadOptions, consent?: Previe
   const patientColumn = consent?.patientColumn ?? patientColumns(columns)[0]?.name ?? null;
   const watch = consent?.watchFor(patientColumn) ?? new ConsentWatch(patientColumn, []);
   if (patientColumn === null) for (const [row, record] of first.entries()) watch.addRecord(record, row);
-  const records = patientColumn === null ? first : await readScreened(path, reading, maxSearchedRows, watch);
+  const mayDecide = watch.mayFindIn(columns.filter((name) => name !== patientColumn));
+  const records = patientColumn === null ? first : await readScreened(path, reading, maxSearchedRows, watch, mayDecide);
   if (watch.doubts().length > 0) return { columns, records: [] };
   const shown = records.filter((record, row) => {
     const patientId = watch.patientIdOf(record);

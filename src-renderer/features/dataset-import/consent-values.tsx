@@ -59,14 +59,14 @@ export function ConsentValues({ source, values, answer, onChange }: ConsentValue
             {
               id: 'meaning',
               header: words.headers.meaning,
-              cell: ({ value }) => (
+              cell: ({ value, group }) => (
                 <span className="use-select">
                   <Select
                     label={words.meaningOf({ value: value || words.empty })}
                     isLabelHidden
                     size="sm"
                     placeholder={words.unanswered}
-                    options={meaningChoices(value).map((id) => ({ id, label: words.meanings[id] }))}
+                    options={meaningChoices(value, source, group).map((id) => ({ id, label: words.meanings[id] }))}
                     value={meanings.get(value) ?? null}
                     onChange={(meaning) => onChange(withMeanings(answer, source, { [value]: meaning }))}
                   />

@@ -41,6 +41,7 @@ export function PreviewDialog({ id, columns, onClose }: PreviewDialogProps): Rea
         <p className="t2 sm">{t('importing.preview.help')}</p>
         {failure === null ? null : <Note tone="danger">{detailOf(failure)}</Note>}
         {answer === null && failure === null ? <Skeleton lines={3} /> : null}
+        {answer?.rows.length === 0 ? <Note>{t('importing.preview.empty')}</Note> : null}
         {(answer?.rows ?? []).map(({ first, second, outcome }, index) => (
           <section key={`${String(index)} ${first.slice(0, 20)}`} className="preview-row">
             <h3>{t('importing.preview.row', { number: format.count(index + 1) })}</h3>

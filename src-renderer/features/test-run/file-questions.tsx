@@ -74,7 +74,7 @@ export function FileQuestions({ open, given, onChange }: FileQuestionsProps): Re
           key={key}
           label={t('trial.questions.meaning', { column, value })}
           options={[
-            ...meaningChoices(value).map((id) => ({ id, label: words.meanings[id] })),
+            ...meaningChoices(value, column).map((id) => ({ id, label: words.meanings[id] })),
             { id: notConsent, label: t('trial.questions.notConsent') },
           ]}
           value={meanings[column]?.[value] ?? null}

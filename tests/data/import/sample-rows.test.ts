@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { firstRows, sampleRows } from '../../../src-enclave/data/import/sample-rows.ts';
+import { ConsentWatch } from '../../../src-enclave/data/readers/consent/consent-watch.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('shows spans without the words that they quote', async () => {
@@ -55,4 +56,16 @@ it('lists the columns even if it shows no row', async () => {
   const file = join(temporaryFolder(), 'clinic.csv');
   writeFileSync(file, 'consent,letter\nno,The knee hurts.\n');
   expect(await firstRows(file, {})).toEqual({ columns: ['consent', 'letter'], rows: [] });
+});
+
+it('previews a file over 50 MB only if none of its columns can hold a decision', async () => {
+  const file = join(temporaryFolder(), 'clinic.csv');
+  const line = `P1,${'The wound has healed. '.repeat(10)},north\n`;
+  writeFileSync(file, `patient_id,letter,ward\n${line.repeat(230_000)}`);
+  const rowsWith = async (...used: string[]) => {
+    const watchFor = (column: string | null) => new ConsentWatch(column, used);
+    return (await firstRows(file, {}, { patientColumn: null, watchFor, isExcluded: () => false })).rows;
+  };
+  expect(await rowsWith('letter', 'ward')).toHaveLength(3);
+  expect(await rowsWith('letter')).toEqual([]);
 });

@@ -1,6 +1,6 @@
 // Tests which columns raise the question of consent, which of their values are filled in, and how their dates are read.
 
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { consentHeadingOf, mayStateRefusal } from '../../../src-enclave/common/schemas/datasets/consent-headings.ts';
 import type { ConsentColumn } from '../../../src-enclave/common/schemas/datasets/consent-reading.ts';
 import { meaningProposer } from '../../../src-enclave/data/readers/consent/consent-columns.ts';
@@ -110,6 +110,8 @@ it.each([
   ['remark', 'Patient withdrew consent.', true],
   ['DSDECOD', 'WITHDRAWAL BY SUBJECT', true],
   ['action', 'no consent', true],
+  ['status', 'consent denied', true],
+  ['status', 'denied', false],
   ['status', 'drug withdrawn', false],
   ['status', 'not withdrawn', false],
   ['status', 'no', false],
@@ -169,6 +171,40 @@ it('counts but does not list values that are too varied, and never takes them fo
   expect(meaningsFound({ column: 'case', values: { '(other values)': 'consented' } }, cases)).toEqual({
     '(other values)': 'undecided',
   });
+});
+
+const remarks = Array.from({ length: 20 }, (_, at) => `Kontrolle ${at}`);
+
+it('lists a refusal among varied remarks, which can be no decision unless the heading mentions consent', () => {
+  const cells = ['Widerruf am 3. Mai 2026', ...remarks, 'Widerruf am 03.05.2026', 'opted out'];
+  expect(meaningsFound({ column: 'Bemerkung' }, cells)).toEqual({
+    'widerruf am (date)': null,
+    'opted out': null,
+    '(other values)': null,
+  });
+  const values = { '(other values)': 'none' } as const;
+  expect(meaningsFound({ column: 'Bemerkung', values }, remarks)).toEqual(values);
+  expect(meaningsFound({ column: 'consent', values }, remarks)).toEqual({ '(other values)': 'undecided' });
+});
+
+it('lists further refusals among remarks once the first 16 are answered', () => {
+  const cells = remarks.map((remark) => `${remark}: hat widerrufen`);
+  const answered = Object.fromEntries(cells.slice(0, 16).map((cell) => [cell, 'refused'] as const));
+  const open = (values: ConsentColumn['values']) =>
+    Object.values(
+      meaningsFound({ column: 'Bemerkung', values: { ...values, '(other values)': 'none' } }, cells),
+    ).filter((meaning) => meaning === null);
+  expect([open({}).length, open(answered).length]).toEqual([16, 4]);
+});
+
+it('searches the rows of a REDCap record once for all its letters', () => {
+  const watch = new ConsentWatch('record_id', []);
+  const fields = new Map([['record_id', '1']]);
+  const otherForm = new Map(fields);
+  const searches = vi.spyOn(otherForm, Symbol.iterator);
+  const recordRows = [otherForm, fields];
+  for (const row of [0, 1, 2]) watch.addRecord({ file: 'redcap.csv', line: row, fields, recordRows }, row);
+  expect(searches).toHaveBeenCalledOnce();
 });
 
 it('does not count a yes on a REDCap form that was not completed', () => {

@@ -73,11 +73,51 @@ it.each([
   await expect(site.add(path, accepted)).rejects.toThrow('status: “active”, “widerruf”');
 });
 
+it('uses the letters with other remarks, and asks about a new refusal in a later file', async () => {
+  const remarked = (at: number, remark = `Kontrolle ${at}`) => letter(at, { remark });
+  const path = letterFile([
+    ...Array.from({ length: 30 }, (_, at) => remarked(at)),
+    remarked(40, 'Widerruf am 3.5.2026'),
+  ]);
+  const values = { 'widerruf am (date)': 'refused', '(other values)': 'none' } as const;
+  const site = await changingSite(path, { ...csvFields, consent: { columns: [{ column: 'remark', values }] } });
+  expect(await site.rows()).toHaveLength(29);
+  expect(await site.add(letterFile([remarked(31)]))).toMatchObject({ added: 1 });
+  for (const remark of ['opted out', 'hat heute telefonisch widerrufen'])
+    await expect(site.add(letterFile([remarked(32, remark)]))).rejects.toThrow(`remark: “${remark}”`);
+});
+
 it('asks about such a column in a Parquet file without patient IDs', async () => {
   const columnData = ['note', 'ward', 'status'].map((name) => ({ name, data: withStatus.map((row) => row[name]) }));
   const path = write(temporaryFolder(), 'a.parquet', Buffer.from(parquetWriteBuffer({ columnData })));
   await expect(loadPlain(path)).rejects.toThrow('status::widerruf=MEANING');
   await expect(changingSite(path, { columns: { note: 'text', ward: 'answer' } })).rejects.toThrow('consent-unanswered');
+});
+
+it('imports a Parquet file whose unused columns are binary', async () => {
+  const rows = letters(0, 30);
+  const bytesOf = (at: number) => new Uint8Array([65, at % 3 === 1 ? 0 : 66]);
+  const columnData = [
+    ...['note', 'ward'].map((name) => ({ name, data: rows.map((row) => row[name]) })),
+    { name: 'hash', data: rows.map((_, at) => bytesOf(at)) },
+    { name: 'image', data: rows.map((_, at) => ({ bytes: bytesOf(at), path: 'scan.png' })) },
+  ];
+  const binary = { type: 'BYTE_ARRAY', repetition_type: 'REQUIRED' } as const;
+  const text = { ...binary, converted_type: 'UTF8' } as const;
+  const buffer = parquetWriteBuffer({
+    columnData,
+    schema: [
+      { name: 'root', num_children: 4 },
+      { name: 'note', ...text },
+      { name: 'ward', ...text },
+      { name: 'hash', ...binary },
+      { name: 'image', num_children: 2, repetition_type: 'REQUIRED' },
+      { name: 'bytes', ...binary },
+      { name: 'path', ...text },
+    ],
+  });
+  const path = write(temporaryFolder(), 'a.parquet', Buffer.from(buffer));
+  expect(await (await changingSite(path, { columns: { note: 'text', ward: 'answer' } })).rows()).toHaveLength(30);
 });
 
 function withSheet(name: string, lines: readonly string[]): string {
@@ -89,11 +129,20 @@ it.each([
   ['Patients', ['patient,research_consent', '001,no'], 'research_consent'],
   ['Patients', ['patient,status', '001,active', '002,opted out'], 'status'],
   ['Opt-outs', ['P001'], 'column 1'],
+  ['Opt-outs, 2026', ['P001'], 'column 1'],
+  ['List', ['Do not share', 'P001', 'P002'], 'Do not share'],
   ['List', ['Patients who have withdrawn', '', 'patient,date', '001,2026-01-05', '002,2026-02-05'], 'patient'],
 ])('stops a plain file at the sheet %s with %j', async (name, lines, column) => {
   const path = withSheet(name, lines);
   await expect(loadPlain(path)).rejects.toThrow(`The sheet “${name}” is not read, but “${column}”`);
   expect((await loadPlain(path, { notConsent: `sheet:${name}` })).leftOut).toBeUndefined();
+});
+
+it.each([
+  ['Confidential: do not share', 'Exported by the archive', '2026-01-05'],
+  ['De-identified under HIPAA', '', 'Exported,2026-01-05', 'Rows,30', 'Version,2'],
+])('does not stop at a cover sheet that says “%s”', async (...lines) => {
+  expect((await loadPlain(withSheet('Cover', lines))).leftOut).toBeUndefined();
 });
 
 it('stops an import and an addition at another sheet only if it may record decisions', async () => {
@@ -129,6 +178,7 @@ it('stops at a conditional delete', async () => {
   ]) {
     const path = jsonLinesFile([...fhirLetters(20), deletion(url)]);
     await expect(site.add(path), url).rejects.toThrow('conditional deletes: 1');
-    await expect(loadPlain(path, fhirFlags), url).rejects.toThrow('conditional deletes: 1');
+    await expect(loadPlain(path, fhirFlags), url).rejects.toThrow(/conditional deletes: 1.*--not-consent DELETE/);
+    expect((await loadPlain(path, { ...fhirFlags, notConsent: 'DELETE' })).leftOut).toBeUndefined();
   }
 });

@@ -125,6 +125,14 @@ it('applies a refusal in a folder’s table whose own letter is missing or empty
   expect((await load(folder, { text: 'text' })).leftOut).toEqual({ refused: 2, withdrawn: 0 });
 });
 
+it('applies the refusals in a folder’s table that has no row for the first document', async () => {
+  const folder = temporaryFolder();
+  for (const at of range(0, 41)) write(folder, `letter-${at}.txt`, letter(at)['note'] ?? '');
+  const lines = range(1, 41).map((at) => `letter-${at}.txt,P${at},${at % 2},${at === 7 ? 'yes' : ''}`);
+  write(folder, 'labels.csv', ['file,patient_id,ward,opt_out', ...lines].join('\n'));
+  expect((await load(folder, { text: 'text' })).leftOut).toEqual({ refused: 1, withdrawn: 0 });
+});
+
 it('stops at an unreadable row of a folder’s table', async () => {
   const folder = temporaryFolder();
   for (const at of range(0, 120)) write(folder, `letter-${at}.txt`, letter(at)['note'] ?? '');

@@ -108,7 +108,7 @@ export const consentReading = {
     unreadable:
       'Unlesbare Zeilen, in denen eine Einwilligung oder eine Ablehnung stehen kann: {{lines}}. Korrigieren Sie den Export, damit keine Ablehnung übersehen wird.',
     'other-sheet':
-      'Das Blatt „{{sheet}}“ wird nicht gelesen, aber „{{column}}“ enthält dort vielleicht Entscheidungen der Patienten. Übertragen Sie diese in eine Spalte des Blatts mit den Texten, oder wenden Sie sie zuerst unter „Einwilligung und Widerruf“ als Liste an.',
+      'Das Blatt „{{sheet}}“ wird nicht gelesen, aber „{{column}}“ enthält dort vielleicht Entscheidungen der Patienten. Übertragen Sie diese in eine Spalte des Blatts mit den Texten, oder wenden Sie sie zuerst unter „Einwilligung und Widerruf“ als Liste an. Wenn Sie das getan haben oder das Blatt etwas anderes betrifft, können Sie das Blatt mit den Texten als eigene Datei speichern und diese Datei wählen.',
     'hidden-refusals':
       'Ausgeblendete Zeilen ohne Patienten-ID, in denen eine Ablehnung stehen kann: {{lines}}. Blenden Sie diese Zeilen in der Arbeitsmappe ein, damit Cloister die betroffenen Texte findet.',
     'deleted-consents':

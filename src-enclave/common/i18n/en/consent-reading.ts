@@ -96,7 +96,7 @@ export const consentReading = {
     unreadable:
       'A consent or a refusal may be in lines that cannot be read: {{lines}}. Correct the export, so that no refusal is missed.',
     'other-sheet':
-      'The sheet “{{sheet}}” is not read, but “{{column}}” in it may record the patients’ decisions. Put them into a column of the sheet with the letters, or first apply them as a list under “Consent and withdrawal”.',
+      'The sheet “{{sheet}}” is not read, but “{{column}}” in it may record the patients’ decisions. Put them into a column of the sheet with the letters, or first apply them as a list under “Consent and withdrawal”. If you have applied them, or the sheet is about something else, you can save the sheet with the letters as a file of its own, and choose that file.',
     'other-sheet_terminal':
       'The sheet “{{sheet}}” is not read, but “{{column}}” in it may record the patients’ decisions. Put them into a column of the sheet with the letters. If the sheet has no decisions about this use, or you have applied them as a list, add --not-consent "sheet:{{sheet}}".',
     'hidden-refusals':
@@ -105,6 +105,8 @@ export const consentReading = {
       'FHIR Consent resources that the export deletes without showing whose they were: {{resources}}. Their patients’ letters would stay in use. Export these resources with the status inactive, or withdraw the patients first.',
     'conditional-deletes':
       'FHIR deletions that name no resource ID, such as conditional deletes: {{requests}}. The letters and consents that they mean would stay in use. Export these resources with the status entered-in-error, or a revoked Consent as inactive.',
+    'conditional-deletes_terminal':
+      'FHIR deletions that name no resource ID, such as conditional deletes: {{requests}}. The letters and consents that they mean would stay in use. Export these resources with the status entered-in-error, or a revoked Consent as inactive. To ignore these deletions in a plain file, add --not-consent DELETE.',
     unattributed:
       'FHIR Consent resources whose patient is missing from the export or uncertain: {{resources}}. Such a refusal may not reach its patient, and such a consent is not applied.',
   },

@@ -97,8 +97,8 @@ const topic = `(?:informed)?${anyOf(`${consent} research forschung`)}`;
 const withdrawal = anyOf('withdrawn withdrew opt(?:ed)?out revoked widerruf(?:en)? widerspruch widersprochen 撤回');
 /** These words are also said of a drug, a meal or the question about ethnicity. */
 const denial = anyOf(`
-  ${refusal} declined denied abgelehnt verweigert zurue?ckgezogen refuse? retrait retire retirado revocado ritirato revocato ingetrokken`);
-const negation = anyOf(`${withdrawal} ${denial} no not without keine? nicht ohne sans sin geen`);
+  ${refusal} declined abgelehnt verweigert zurue?ckgezogen refuse? retrait retire retirado revocado ritirato revocato ingetrokken`);
+const negation = anyOf(`${withdrawal} ${denial} denied no not without keine? nicht ohne sans sin geen`);
 const phrase = (...patterns: readonly string[]): RegExp => whole(`${filler}(?:${patterns.join('|')})${filler}`);
 const statedRefusal = phrase(`${negation}${filler}${topic}`, `${topic}${filler}${negation}`, 'withdrawalbysubject');
 const [anyWithdrawal, anyDenial] = [phrase(withdrawal), phrase(denial)];

@@ -14,12 +14,15 @@ const name = z.string().min(1).max(300);
 export const cellMeanings = ['consented', 'refused', 'undecided', 'none'] as const;
 export type CellMeaning = (typeof cellMeanings)[number];
 
-/** The names that stand for any date, and for the values of a column that are too varied to list. Those can only be undecided. */
+/** The names that stand for any date, and for the values of a column that are too varied to list. */
 export const anyDate = '(date)';
 export const otherValues = '(other values)';
 
-export const meaningChoices = (value: string): readonly CellMeaning[] =>
-  value === otherValues ? ['undecided'] : cellMeanings;
+/** Values that nobody has seen are never a consent. They can be no decision only if the heading does not mention consent. */
+export function meaningChoices(value: string, column: string, group?: string): readonly CellMeaning[] {
+  if (value !== otherValues) return cellMeanings;
+  return consentHeadingOf(column, group) === null ? ['undecided', 'none'] : ['undecided'];
+}
 
 const meaningsSchema = z.record(z.string().max(300), z.enum(cellMeanings));
 type Meanings = z.infer<typeof meaningsSchema>;

@@ -20,15 +20,14 @@ export const sourceKinds = [
 ] as const;
 export type SourceKind = (typeof sourceKinds)[number];
 
-/** True if a source's first row has all its columns. That excludes a workbook, which may have further sheets, also as a folder's table. */
+/** True if a source's first row has all its columns. A workbook may have further sheets, and a folder's table may lack the first document. */
 export const hasFixedColumns = ({
   kind,
   join,
 }: {
   readonly kind: string;
   readonly join?: FileJoin | undefined;
-}): boolean =>
-  ['csv', 'parquet', 'text-folder'].includes(kind) && !/\.(?:xls[xm]|ods)$/i.test(join?.chosen?.table ?? '');
+}): boolean => ['csv', 'parquet'].includes(kind) || (kind === 'text-folder' && !join?.chosen);
 
 /**
  * A special sheet name that reads all of a workbook's sheets with the same columns, in order. A real sheet of this name takes precedence.

@@ -2,13 +2,14 @@
 // that has neither is reported, and counts as undecided meanwhile.
 
 import { sha256Hex } from '../../../common/base/digest.ts';
-import { consentHeadingOf } from '../../../common/schemas/datasets/consent-headings.ts';
+import { consentHeadingOf, mayStateRefusal } from '../../../common/schemas/datasets/consent-headings.ts';
 import {
   type CellMeaning,
   type ConsentColumn,
   type ConsentValue,
   anyDate,
   isNewValue,
+  meaningChoices,
   otherValues,
 } from '../../../common/schemas/datasets/consent-reading.ts';
 import { findDates } from '../../../common/schemas/tasks/fields/dates.ts';
@@ -26,7 +27,12 @@ export type CellOptions = {
   readonly redact?: (value: string) => string;
 };
 
-type Value = { readonly value: string; readonly meaning: CellMeaning | null; rows: number };
+type Value = {
+  readonly value: string;
+  readonly meaning: CellMeaning | null;
+  readonly mayRefuse: boolean;
+  rows: number;
+};
 
 const maxValueLength = 200;
 const maxCachedCells = 20_000;
@@ -53,10 +59,12 @@ export class ConsentCells {
   readonly #answers: ReadonlyMap<string, CellMeaning>;
   readonly #propose: ReturnType<typeof meaningProposer>;
   readonly #isContradicted: boolean;
+  readonly #meaningOfOthers: CellMeaning | null;
   readonly #values = new Map<string, Value>();
   readonly #byCell = new Map<string, Value>();
   readonly #times = new Map<string, number | null>();
   #unanswered = 0;
+  #unansweredRefusals = 0;
   #hasOtherCodes: boolean;
 
   /** @param group The group heading above the column. */
@@ -66,6 +74,9 @@ export class ConsentCells {
     this.#group = group;
     const answers = Object.entries(given.values ?? {}).map(([value, meaning]) => [plainValue(value), meaning] as const);
     this.#answers = new Map(answers);
+    const ofOthers = this.#answers.get(otherValues) ?? null;
+    const isAllowed = ofOthers === null || meaningChoices(otherValues, given.column, group).includes(ofOthers);
+    this.#meaningOfOthers = isAllowed ? ofOthers : 'undecided';
     const heading = consentHeadingOf(given.column);
     this.isOptIn =
       given.isOptIn === true ||
@@ -107,7 +118,8 @@ export class ConsentCells {
   /** Returns the values that may be shown, most frequent first. */
   found(): readonly ConsentValue[] {
     const all = [...this.#values.values()].toSorted((a, b) => b.rows - a.rows);
-    const hidden = this.#values.has(otherValues) ? all.filter(({ meaning }) => meaning === null) : [];
+    const isOther = ({ value, meaning, mayRefuse }: Value) => value === otherValues || (meaning === null && !mayRefuse);
+    const hidden = this.#values.has(otherValues) ? all.filter(isOther) : [];
     const listed = all
       .filter((one) => !hidden.includes(one))
       .map(({ value, rows }) => {
@@ -119,7 +131,7 @@ export class ConsentCells {
     const others = {
       value: otherValues,
       rows: sumOf(hidden.map(({ rows }) => rows)),
-      meaning: this.#answers.has(otherValues) ? ('undecided' as const) : null,
+      meaning: this.#meaningOfOthers,
       isNew: false,
     };
     const place = { column: this.given.column, ...(this.#group !== undefined && { group: this.#group }) };
@@ -169,12 +181,28 @@ export class ConsentCells {
   #valueOf(cell: string): Value {
     const name = this.#nameOf(cell);
     this.#hasOtherCodes ||= this.#isUnknownCode(name);
-    const meaning = name === otherValues ? null : this.#meaningOf(name);
-    const isUnanswered = meaning === null && !this.#values.has(name);
-    const value = isUnanswered && ++this.#unanswered > maxUnanswered ? otherValues : name;
-    const known = this.#values.get(value) ?? { value, meaning, rows: 0 };
-    this.#values.set(value, known);
+    const known = this.#values.get(name) ?? this.#newValue(name, cell);
     if (this.#byCell.size < maxCachedCells) this.#byCell.set(cell, known);
     return known;
+  }
+
+  #newValue(name: string, cell: string): Value {
+    const meaning = name === otherValues ? null : this.#meaningOf(name);
+    const mayRefuse = meaning === null && this.#mayRefuse(name, cell);
+    const own: Value = { value: name, meaning, mayRefuse, rows: 0 };
+    // The listed refusals stop the file, and further ones are listed once those are answered.
+    if (mayRefuse && ++this.#unansweredRefusals > maxUnanswered) return own;
+    const areOthersNone = this.#meaningOfOthers === 'none';
+    const isOther = meaning === null && !mayRefuse && (areOthersNone || ++this.#unanswered > maxUnanswered);
+    const others: Value = { ...own, value: otherValues, meaning: areOthersNone ? 'none' : null };
+    const known = isOther ? (this.#values.get(otherValues) ?? others) : own;
+    this.#values.set(known.value, known);
+    return known;
+  }
+
+  /** True if a cell needs its own answer. Where the other values let a patient in, so does every remark that mentions consent. */
+  #mayRefuse(name: string, cell: string): boolean {
+    if ([cell, name.replace(anyDate, '')].some((text) => mayStateRefusal(text, this.given.column))) return true;
+    return this.#meaningOfOthers === 'none' && consentHeadingOf(cell) !== null;
   }
 }

@@ -86,6 +86,8 @@ export class ConsentWatch implements ConsentObserver {
   readonly #uncovered = new Set<number>();
   /** The decisions of each REDCap record, which all its letters share. */
   readonly #ofRecord = new WeakMap<object, ReadonlyMap<ConsentCells, readonly FileDecision[]>>();
+  /** The REDCap records whose rows have been searched for a stated refusal. */
+  readonly #searched = new WeakSet<object>();
 
   /** @param ignored The columns that hold texts or labels, and those that a steward has declared to mean something else. */
   constructor(
@@ -280,7 +282,8 @@ export class ConsentWatch implements ConsentObserver {
     this.#recogniseHeadings(record);
     const { fields, recordRows, document } = record;
     // The status of a FHIR resource is not that of its patient.
-    if (document !== undefined || (recordRows && this.#ofRecord.has(recordRows))) return;
+    if (document !== undefined || (recordRows && this.#searched.has(recordRows))) return;
+    if (recordRows) this.#searched.add(recordRows);
     for (const row of recordRows ?? [fields])
       for (const [column, cell] of row)
         if (mayStateRefusal(cell, column) && !isAmong(column, this.#ignored) && this.#watch(column))

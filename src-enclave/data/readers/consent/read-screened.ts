@@ -1,6 +1,7 @@
 // Reads the first records of a source for a preview, and the rest for its decisions, because a patient's refusal may be in the last row.
 
 import { Failure } from '../../../common/base/failure.ts';
+import { hasFixedColumns } from '../../../common/schemas/datasets/source-kinds.ts';
 import { identifySource } from '../identify-source.ts';
 import { ReadProgress } from '../read-progress.ts';
 import { RowLog } from '../row-log.ts';
@@ -12,16 +13,18 @@ const maxScreenedBytes = 50_000_000;
 /**
  * Returns up to `count` records, which `consent` has received with their positions as row numbers. It returns none if the source is too
  * large, or if its rest cannot be read with these options.
+ * @param mayColumnsDecide False if no decision can be in the columns of the first records.
  */
 export async function readScreened(
   path: string,
   options: ReadOptions,
   count: number,
   consent: ConsentObserver,
+  mayColumnsDecide: boolean,
 ): Promise<readonly SourceRecord[]> {
   const source = await identifySource(path, options);
-  const hasOnlyDocuments = source.join?.chosen === null;
-  if (!hasOnlyDocuments && source.recordBytes > maxScreenedBytes) return [];
+  const hasNoDecisions = source.join?.chosen === null || (hasFixedColumns(source) && !mayColumnsDecide);
+  if (!hasNoDecisions && source.recordBytes > maxScreenedBytes) return [];
   const log = new RowLog('skip', Infinity);
   const progress = new ReadProgress({}, () => 0);
   const records: SourceRecord[] = [];
@@ -31,7 +34,7 @@ export async function readScreened(
       consent.addRecord(record, row++);
       if (row <= count) records.push(record);
       // The Consent resources of a FHIR export arrive before its first record.
-      if (row === count && (hasOnlyDocuments || record.document !== undefined)) break;
+      if (row === count && (hasNoDecisions || record.document !== undefined)) break;
     }
   } catch (error) {
     if (error instanceof Failure) return [];

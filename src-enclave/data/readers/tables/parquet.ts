@@ -4,7 +4,15 @@
 import * as zlib from 'node:zlib';
 
 import { parquetMetadataAsync, parquetReadObjects, parquetSchema, snappyUncompress } from 'hyparquet';
-import type { AsyncBuffer, ColumnMetaData, Compressors, FileMetaData, PageHeader, RowGroup } from 'hyparquet';
+import type {
+  AsyncBuffer,
+  ColumnMetaData,
+  Compressors,
+  FileMetaData,
+  PageHeader,
+  RowGroup,
+  SchemaTree,
+} from 'hyparquet';
 import { parquetHeader } from 'hyparquet/src/column.js';
 
 import { Failure } from '../../../common/base/failure.ts';
@@ -88,14 +96,25 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
 
 /** True for short texts outside a list, whose path is longer. The first 1,000 bytes allow for the headers of the pages. */
 const hasShortTexts = (chunk: ColumnMetaData): boolean =>
-  chunk.type === 'BYTE_ARRAY' &&
-  chunk.path_in_schema.length <= 2 &&
-  Number(chunk.total_uncompressed_size) <= 1000 + 64 * Number(chunk.num_values);
+  chunk.path_in_schema.length <= 2 && Number(chunk.total_uncompressed_size) <= 1000 + 64 * Number(chunk.num_values);
+
+/** True if a column has a byte array that is not declared as text, such as an image. */
+const hasBinary = ({ element, children }: SchemaTree): boolean =>
+  element.type === 'BYTE_ARRAY'
+    ? !['STRING', 'UTF8', 'ENUM'].includes(element.logical_type?.type ?? element.converted_type ?? '')
+    : children.some(hasBinary);
 
 /** Adds the columns with short texts, which may state a refusal under any heading. */
 function withShortTexts({ metadata, columns }: ParquetTable, needed: readonly string[]): readonly string[] {
   const chunks = (metadata.row_groups[0]?.columns ?? []).flatMap(({ meta_data }) => meta_data ?? []);
-  const all = new Set([...needed, ...chunks.filter(hasShortTexts).flatMap(({ path_in_schema: [name] }) => name ?? [])]);
+  const byteArrays = Map.groupBy(
+    chunks.filter(({ type }) => type === 'BYTE_ARRAY'),
+    ({ path_in_schema: [name] }) => name,
+  );
+  const short = parquetSchema(metadata).children.filter(
+    (column) => !hasBinary(column) && byteArrays.get(column.element.name)?.every(hasShortTexts) === true,
+  );
+  const all = new Set([...needed, ...short.map(({ element }) => element.name)]);
   // A group that is too large is read without its nested columns, which may hold the patient ID.
   const hasNested = flatColumns(metadata, needed).length < needed.length;
   const losesNested = hasNested && metadata.row_groups.some((group) => isTooLarge(group, all));

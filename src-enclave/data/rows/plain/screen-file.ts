@@ -69,10 +69,13 @@ function expectAllRead(watch: ConsentWatch, rowErrors: number, path: string): vo
   if (resources > 0) throw failureFor('data-invalid', 'refusalUnattributed', { name, resources });
 }
 
-/** @throws Failure data-invalid if the file says something that cannot be applied. Only an import can confirm that. */
-function expectNoDoubt(watch: ConsentWatch): void {
-  // If the file records who has agreed, a patient whose Consent is gone is left out anyway.
-  const doubt = watch.doubts().find(({ kind }) => kind !== 'deleted-consents' || !watch.isOptIn);
+/** @throws Failure data-invalid if the file says something that cannot be applied, and that the user has not dismissed. */
+function expectNoDoubt(watch: ConsentWatch, { notConsent = [] }: ConsentAnswer): void {
+  const doubt = watch.doubts().find(({ kind }) => {
+    if (kind === 'conditional-deletes') return !notConsent.includes('DELETE');
+    // If the file records who has agreed, a patient whose Consent is gone is left out anyway.
+    return kind !== 'deleted-consents' || !watch.isOptIn;
+  });
   if (doubt !== undefined) throw failureFor('data-invalid', 'consentDoubtedInFile', { doubt: doubtSentence(doubt) });
 }
 
@@ -109,7 +112,7 @@ export async function screenFile(
     expectAnswered(consent, path);
     watches.push(consent);
   }
-  expectNoDoubt(watches[0] ?? sources);
+  expectNoDoubt(watches[0] ?? sources, file.consent);
   const refusedRows = new Set<number>();
   return {
     idColumns: named === undefined ? found.map(({ name }) => name) : [named],

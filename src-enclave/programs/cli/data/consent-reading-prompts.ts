@@ -99,8 +99,8 @@ export async function askConsentSource(
 /** A value without a meaning starts at "undecided", so that pressing Enter lets nobody in. */
 async function askMeanings(answer: ConsentAnswer, values: readonly ConsentValue[], prompter: Prompter) {
   let answered = answer;
-  for (const { column, value, meaning, rows } of values) {
-    const choices = meaningChoices(value).map((id) => ({ value: id, name: words.meanings[id] }));
+  for (const { column, group, value, meaning, rows } of values) {
+    const choices = meaningChoices(value, column, group).map((id) => ({ value: id, name: words.meanings[id] }));
     const question = `${words.meaningOf({ value: printable(value || words.empty) })} (${words.rows({ count: rows })})`;
     const chosen = await prompter.select(question, choices, meaning ?? 'undecided');
     answered = withMeanings(answered, column, { [value]: cellMeanings.find((one) => one === chosen) ?? 'undecided' });

@@ -76,7 +76,10 @@ export function describeSource({ facts }: ImportView): readonly string[] {
 
 /** Lists the cells of the first rows one below the other, because texts are too long for a table. */
 export function describeFirstRows({ columns, rows }: FirstRows): readonly string[] {
-  if (rows.length === 0) return ['No rows are shown, because their patients may have refused.'];
+  if (rows.length === 0)
+    return [
+      'No rows are shown, because their patients may have refused, or the file is too large to check for refusals now.',
+    ];
   return [
     'First rows, with detected identifiers redacted:',
     ...rows.flatMap((cells, index) => [

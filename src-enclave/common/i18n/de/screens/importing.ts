@@ -155,6 +155,8 @@ export const importing: Translation<typeof english> = {
     title: 'Vorschau von 3 Trainingszeilen',
     help: 'Erkannte Identifikatoren sind geschwärzt. Die Vorschau schließt nach 2 Minuten.',
     row: 'Zeile {{number}}',
+    empty:
+      'Es werden keine Zeilen gezeigt, weil ihre Patienten abgelehnt haben könnten oder die Datei zu groß ist, um sie jetzt auf Ablehnungen zu prüfen.',
   },
   identifiers: {
     reading: 'Identifikatoren werden gesucht',

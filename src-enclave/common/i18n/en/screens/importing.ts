@@ -149,6 +149,8 @@ export const importing = {
     title: 'Preview of 3 training rows',
     help: 'Detected identifiers are redacted. The preview closes after 2 minutes.',
     row: 'Row {{number}}',
+    empty:
+      'No rows are shown, because their patients may have refused, or the file is too large to check for refusals now.',
   },
   identifiers: {
     reading: 'Checking for identifiers',
