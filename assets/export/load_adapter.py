@@ -35,7 +35,8 @@ def load_encoder(base):
     """Loads a base model. The built-in encoder has int8 rows, whose scales transformers does not apply."""
     raw = load_file(f"{base}/model.safetensors")
     state = {name: rows.float() * raw[f"{name}_scale"].view(-1, 1) if f"{name}_scale" in raw else rows for name, rows in raw.items()}
-    encoder = AutoModel.from_config(AutoConfig.from_pretrained(base), add_pooling_layer=False).float()
+    encoder = AutoModel.from_config(AutoConfig.from_pretrained(base)).float()
+    encoder.pooler = None
     # A model that was published with a head, such as a masked language model, prefixes the names of its encoder's weights.
     state = {name.removeprefix(f"{encoder.base_model_prefix}."): rows for name, rows in state.items()}
     if missing := [name for name, _ in encoder.named_parameters() if name not in state]:

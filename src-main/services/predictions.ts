@@ -66,16 +66,14 @@ export class Predictions {
 
   /**
    * Resumes the file that was stopped or failed.
-   * @param answers They are added to those that the user has already given.
+   * @param answers If there are any, they replace the earlier ones.
    * @throws The same errors as `start`.
    */
   proceed(answers: PredictionRequest['answers']): void {
     const order = this.#order;
     if (order === null) return;
-    this.#order =
-      'ticket' in order
-        ? { ...order, request: { ...order.request, answers: { ...order.request.answers, ...answers } } }
-        : order;
+    const hasAnswers = 'ticket' in order && Object.keys(answers ?? {}).length > 0;
+    this.#order = hasAnswers ? { ...order, request: { ...order.request, answers } } : order;
     this.start(this.#order);
   }
 

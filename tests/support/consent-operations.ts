@@ -10,6 +10,7 @@ import { messagesOf } from '../../src-enclave/common/i18n/sentence.ts';
 import { needsIdKind } from '../../src-enclave/common/schemas/datasets/consent-reading.ts';
 import { hospitalIdKind, ownIdKind } from '../../src-enclave/common/schemas/datasets/patient-consent.ts';
 import type { SignedCertificate } from '../../src-enclave/common/schemas/datasets/records.ts';
+import { applyMerges } from '../../src-enclave/data/registry/additions/apply-merges.ts';
 import { listFiles } from '../../src-enclave/data/registry/additions/dataset-files.ts';
 import { planAddition } from '../../src-enclave/data/registry/additions/plan-addition.ts';
 import { planFileRemoval, removeFile } from '../../src-enclave/data/registry/additions/remove-file.ts';
@@ -275,6 +276,7 @@ export const operations = {
   async train(world) {
     const { site, model, step } = world;
     const dataset = anyDataset(world);
+    await applyMerges(site.data, Date.now());
     await keepValues(site.data, dataset, Date.now());
     const { examples, labels } = await (await site.open(dataset)).read();
     const read = Object.values(examples)

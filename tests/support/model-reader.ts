@@ -79,6 +79,8 @@ const textFiles = [
   'cloister.json',
   'decision.json',
   'entities.py',
+  'load_adapter.py',
+  'merge.py',
   'classify.py',
   'note_statements.py',
   'keyword_search.py',

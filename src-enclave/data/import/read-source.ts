@@ -220,9 +220,12 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       else if (outcome === '' && !isToLabel && !form && !options.keepsUnlabelled) tally.withoutLabel++;
       else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
       else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
-      else if (unredactable.leavesOut(row, [first, pair, isGenerative(task.task) ? outcome : null]))
-        tally.addUnredactable(first);
       else {
+        tally.languages.add(first);
+        if (unredactable.leavesOut(row, [first, pair, isGenerative(task.task) ? outcome : null])) {
+          tally.outsideWindow++;
+          continue;
+        }
         const { patientId, person, stored } = patientOf(personSecret, record, columns.person);
         const id = field(columns.id)?.trim() ?? '';
         if (id.length > maxRecordIdLength)
@@ -309,11 +312,11 @@ class ReadingTally {
   withoutText = 0;
   withoutLabel = 0;
   outsideWindow = 0;
+  readonly languages = new LanguageSample();
   #rows = 0;
   #textsWithFindings = 0;
   readonly #findings = new Map<IdentifierClass, { findings: number; texts: number }>();
   readonly #detectors = new Map<string, number>();
-  readonly #languages = new LanguageSample();
   #labels: Map<string, number> | null = new Map();
   readonly #people: DistinctCount | null;
   #years: { from: number; to: number } | null = null;
@@ -338,7 +341,6 @@ class ReadingTally {
       const count = this.#findings.get(name);
       if (count !== undefined) count.texts++;
     }
-    this.#languages.add(staged.first);
     for (const label of labels) this.#countLabel(label);
     if (staged.person !== null) this.#people?.add(shortHash(staged.person));
     const { year } = staged;
@@ -351,12 +353,6 @@ class ReadingTally {
     const step = Math.min(this.#lengths.length - 1, length >> 4);
     this.#lengths[step] = (this.#lengths[step] ?? 0) + 1;
     this.#longest = Math.max(this.#longest, length);
-  }
-
-  /** Such a text still counts towards the file's languages, so that a file with many of them is refused as a whole. */
-  addUnredactable(text: string): void {
-    this.outsideWindow++;
-    this.#languages.add(text);
   }
 
   #countLabel(label: string): void {
@@ -393,7 +389,7 @@ class ReadingTally {
       })),
       detectors: Object.fromEntries(this.#detectors),
       textsWithFindings: this.#textsWithFindings,
-      languages: await this.#languages.shares(),
+      languages: await this.languages.shares(),
       labels:
         this.#labels === null
           ? null

@@ -62,6 +62,8 @@ class Spending {
    * otherwise it may have trained before the refusal.
    */
   readonly #resumed = new Set<string>();
+  /** A hospital may resume a study without the ε with which it had started. */
+  readonly #resumedWithoutNoise = new Set<string>();
   readonly #dataset: string;
   readonly sharedWith: readonly string[];
 
@@ -98,8 +100,7 @@ class Spending {
     }
     const isPrivate = event.counts?.['isPrivate'];
     if (action === 'run.started' && ids?.['kind'] !== 'evaluate' && isPrivate !== 1) this.#learned.add(run);
-    // A hospital may resume a study without the ε with which it had started.
-    if (action === 'run.resumed' && isPrivate === 0) this.#learned.add(run);
+    if (action === 'run.resumed' && isPrivate === 0) this.#resumedWithoutNoise.add(run);
     if (action === 'run.resumed') this.#resumed.add(run);
     if (action !== 'privacy.spent') return;
     const { counts, ids: of } = spentSchema.parse(event);
@@ -167,6 +168,7 @@ class Spending {
       return { run, steps: stepsOf(phases), epsilon: privacyLossEpsilon(phases, delta) };
     });
     const [only] = this.runs.keys();
+    const neverCharged = [...this.#learned].filter((run) => !this.runs.has(run));
     return {
       budget: budget?.epsilon ?? null,
       delta,
@@ -178,7 +180,7 @@ class Spending {
             ? bestAttackAccuracy(this.ofRun(only, delta))
             : gaussianAttackAccuracy(epsilon, delta),
       runs,
-      withoutNoise: [...this.#learned].filter((run) => !this.runs.has(run)).length,
+      withoutNoise: new Set([...neverCharged, ...this.#resumedWithoutNoise]).size,
       ...(this.sharedWith.length > 0 && { sharedWith: [...this.sharedWith] }),
     };
   }

@@ -22,7 +22,7 @@ export const entityUsage = (format: 'safetensors' | 'peft'): readonly string[] =
 
 type Loading = { readonly scripts: readonly ExportFile[]; readonly usage: readonly string[] };
 
-function classifierLoading({ pooling, adapter }: AdapterSidecar): Loading {
+function classifierLoading({ pooling, adapter }: AdapterSidecar, baseFolder: string): Loading {
   if ((pooling !== 'mean' && pooling !== 'first') || adapter === 'prompt') {
     const steps =
       'PEFT returns the logits of a single window. To reproduce Cloister’s predictions, also apply the windows, word features, calibration and threshold, as docs/output-formats.md describes.';
@@ -36,7 +36,7 @@ function classifierLoading({ pooling, adapter }: AdapterSidecar): Loading {
       ...codeBlock(
         'python',
         'from load_adapter import load, predict',
-        'label, probabilities = predict(*load("BASE_MODEL_FOLDER", "."), "A text")',
+        `label, probabilities = predict(*load("${baseFolder}", "."), "A text")`,
       ),
     ],
   };
@@ -46,7 +46,8 @@ function classifierLoading({ pooling, adapter }: AdapterSidecar): Loading {
 export function adapterLoading(sidecar: AdapterSidecar | null, hasSparseDeltas: boolean): Loading {
   if (sidecar?.tagger !== undefined) return { scripts: entityScripts(), usage: entityUsage('peft') };
   const isClassifier = sidecar?.pooling && sidecar.pooling !== 'tokens' && sidecar.form === undefined;
-  const { scripts, usage } = isClassifier ? classifierLoading(sidecar) : { scripts: [], usage: [] };
+  const baseFolder = hasSparseDeltas ? 'NEW_FOLDER' : 'BASE_MODEL_FOLDER';
+  const { scripts, usage } = isClassifier ? classifierLoading(sidecar, baseFolder) : { scripts: [], usage: [] };
   if (!hasSparseDeltas) return { scripts, usage };
   return {
     scripts: [scriptFile('merge.py'), ...scripts],

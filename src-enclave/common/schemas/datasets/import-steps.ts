@@ -301,6 +301,8 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   }
   if (reading.withoutLabel > read / 2)
     block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
+  // The step on identifiers names the language as the cause.
+  if (reading.rows === 0 && uncoveredLanguages(reading).length > 0) return found;
   if (reading.rows === 0) block('nothing-left');
   else if (!isGenerative(task) && !reading.form && answers.fields?.toLabel === undefined) {
     if (reading.labels === null) block('too-many-answers', { most: maxLabels });

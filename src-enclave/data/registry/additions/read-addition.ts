@@ -240,7 +240,6 @@ function expectReadable(reading: ReadingFacts, card: DatasetCard, fields: Import
     throw failureFor('label-unknown', 'addLabelValues');
   if (reading.recordIds && card.identifiers.recordIds === null)
     throw failureFor('data-invalid', 'addIdentifyingIds', { column: card.recordId ?? '' });
-  // The language of a few texts is often misjudged.
-  if (reading.rows + reading.outsideWindow >= 20 && uncoveredLanguages(reading).length > 0)
-    throw failureFor('data-invalid', 'addLanguage');
+  // The language of a few texts is often misjudged. Those that are clearly in another language have been left out.
+  if (reading.rows >= 20 && uncoveredLanguages(reading).length > 0) throw failureFor('data-invalid', 'addLanguage');
 }
