@@ -35,6 +35,7 @@ export const commonFlags = {
   'dataset add': flags(
     'dry-run accept-consent consent-column opt-out-list keep-list merge-patients passphrase-file json',
   ),
+  'consent withdraw': flags('keys dataset id-kind require-match name out dry-run yes passphrase-file'),
   join: flags('approve resume estimate data text label dataset sign committee reference valid-until legal-basis'),
 };
 

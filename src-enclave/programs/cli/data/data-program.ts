@@ -125,12 +125,18 @@ const recordCommands = actions(
 );
 
 const consentCommands: readonly CommandText[] = [
+  {
+    name: 'withdraw',
+    summary: 'withdraw patients, a dataset or all of this hospital’s data',
+    flags: withdrawFlags,
+    commonFlags: commonFlags['consent withdraw'],
+    run: async (asked) => await (await import('./consent-commands.ts')).runConsentCommand('withdraw', '', asked),
+  },
   ...actions(
     [
       ['check', 'check whether a dataset may be used in a project', consentCheckFlags],
       ['add', 'add a permission', recordAddFlags],
       ['list', 'list permissions and withdrawal certificates', storedFlags],
-      ['withdraw', 'withdraw patients, a dataset or all of this hospital’s data', withdrawFlags],
       ['grant', 'record that patients have consented, also after a refusal', grantFlags],
       ['opt-out', 'apply a list of the patients who have opted out', optOutFlags],
       ['keep', 'apply a list of the patients who may stay', keepFlags],
