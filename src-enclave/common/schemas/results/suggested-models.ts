@@ -1,6 +1,8 @@
 // The hub models that Cloister suggests when the built-in English model is not suitable. tests/bench/suggested-models.ts measured their
 // resource needs, on the machine that docs/train.md#choose-a-base-model names.
 
+import { bytesPerParameter } from '../../options/weight-bytes.ts';
+
 type SuggestedModel = {
   /** The key of the model's description in the message catalogues. */
   readonly id: 'granite-multilingual' | 'granite-english' | 'many-languages' | 'english' | 'answers';
@@ -99,12 +101,6 @@ const generativeModels = [
   { repo: 'google/medgemma-27b-text-it', parameters: 27e9, isGated: true, isTried: false },
 ] as const;
 
-/** The memory per parameter for each `--weights` value, most precise first. With int4, the embedding tables stay at 8 bits. */
-export const bytesPerParameter = [
-  ['stored', 4],
-  ['int8', 1],
-  ['int4', 0.7],
-] as const;
 /** The memory needed besides the weights: the peak of a training step, plus the program itself. */
 const besideWeightsBytes = 3e9;
 /** The fraction of memory that training may use. The rest is left for the operating system. */

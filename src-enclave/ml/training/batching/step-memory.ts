@@ -6,7 +6,7 @@ import { memoryBytes } from '../../../common/base/memory.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
-import { bytesPerParameter } from '../../../common/schemas/results/suggested-models.ts';
+import { bytesPerParameter } from '../../../common/options/weight-bytes.ts';
 import { planEvaluation } from './batches.ts';
 import type { EncodedText } from './encode.ts';
 import { addScaled } from './window-steps.ts';

@@ -5,7 +5,7 @@ import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { weightBytes } from '../../../ml/model/weights/weight-bytes.ts';
 import type { Arithmetic } from '../../../common/schemas/results/run-plan.ts';
-import { bytesPerParameter } from '../../../common/schemas/results/suggested-models.ts';
+import { bytesPerParameter } from '../../../common/options/weight-bytes.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { largestBytes, programBytes, stepBytes, tokensWithin } from '../../../ml/training/batching/step-memory.ts';
 import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
