@@ -23,6 +23,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     toReview,
     unlikeTraining = 0,
     otherLanguage = 0,
+    unredactable = 0,
     languages = [],
     cutOff = 0,
     looping = 0,
@@ -39,6 +40,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     ...counts,
     unlikeTraining: unlikeTraining - otherLanguage,
     otherLanguage,
+    unredactable,
     languages: languages.join(', '),
     cutOff,
     looping,
@@ -58,6 +60,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     done: say('done'),
     cautions: [
       ...when(otherLanguage > 0, 'otherLanguage'),
+      ...when(unredactable > 0, 'unredactable'),
       ...when(shift?.hasOtherWords, 'otherWords'),
       ...when(shift?.hasOtherLength, 'otherLength'),
       ...when(tooLong > 0, 'tooLong'),

@@ -175,6 +175,7 @@ function TryNotes({ answer, isOutdated }: Pick<TryResultProps, 'answer' | 'isOut
           {t('models.trying.unlike.advice')}
         </Note>
       )}
+      {answer.isUnredactable && <Note tone="caution">{t('models.trying.unredactable')}</Note>}
       {answer.isTruncated ? (
         <Note tone="caution" title={t('models.trying.truncatedTitle')}>
           {t('models.trying.truncated', { tokens: format.count(answer.tokens) })}

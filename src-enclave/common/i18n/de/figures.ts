@@ -185,6 +185,8 @@ export const predicted = {
     'Texte, die von den Trainingstexten abweichen, sodass ihre Vorhersagen unzuverlässig sein können: {{unlikeTraining}}.',
   otherLanguage:
     'Texte in einer anderen Sprache als die Trainingstexte ({{languages, languages}}): {{otherLanguage}}. Sie sind in der Ausgabe markiert. Verlassen Sie sich nicht auf ihre Vorhersagen.',
+  unredactable:
+    'Texte, deren Sprache die De-Identifizierung nicht unterstützt: {{unredactable}}. Die Ausgabe zitiert sie nicht, aber eine erzeugte Antwort oder ein extrahierter Wert kann ihre Identifikatoren enthalten.',
   otherWords:
     'Diese Texte verwenden andere Wörter als die Trainingsdaten (Ähnlichkeit {{similarity}}; gleichartige Texte erreichen 0,9 bis 1). Prüfen Sie eine Stichprobe der Vorhersagen, bevor Sie sich darauf verlassen.',
   otherLength: 'Diese Texte haben je etwa {{tokens}} Token, die Trainingstexte hatten etwa {{trainedTokens}}.',
@@ -206,6 +208,7 @@ export const table = {
   'too-long': 'nicht beantwortet: länger, als das Modell lesen kann',
   truncated: 'nur der Anfang wurde gelesen',
   unsupported: 'durch die Eingabe nicht belegt',
+  unredactable: 'nicht zitiert, weil die De-Identifizierung diese Sprache nicht unterstützt',
   sources: 'Quellen',
   noSource: 'keine Quelle gefunden',
   unfinished: {

@@ -184,6 +184,8 @@ export const predicted = {
     'Texts that are unlike the training texts, so that their predictions may be unreliable: {{unlikeTraining}}.',
   otherLanguage:
     'Texts in another language than the training texts ({{languages, languages}}): {{otherLanguage}}. They are marked in the output. Do not rely on their predictions.',
+  unredactable:
+    'Texts in a language that redaction does not support: {{unredactable}}. The output does not quote them, but a generated response or an extracted value can contain their identifiers.',
   otherWords:
     'These texts use different words from the training data (similarity {{similarity}}; texts of the same kind score 0.9 to 1). Check a sample of the predictions before you rely on them.',
   otherLength: 'These texts have about {{tokens}} tokens each, but the training texts had about {{trainedTokens}}.',
@@ -206,6 +208,7 @@ export const table = {
   'too-long': 'not answered: longer than the model can read',
   truncated: 'only the beginning was read',
   unsupported: 'not supported by the input',
+  unredactable: 'not quoted, because redaction does not support this language',
   sources: 'sources',
   noSource: 'no source found',
   unfinished: {

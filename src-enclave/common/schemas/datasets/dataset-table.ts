@@ -57,6 +57,7 @@ export const predictionNotesSchema = z.array(
     'longer',
     'wording',
     'language',
+    'unredactable',
     'limit',
     'loop',
     'redrafted',

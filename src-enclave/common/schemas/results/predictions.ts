@@ -107,6 +107,8 @@ export const tallySchema = z.object({
   unlikeTraining: count.optional(),
   /** The number of those rows that are in another language. Absent if there are none. */
   otherLanguage: count.optional(),
+  /** The number of rows that are not quoted, because redaction does not support their language. Absent if there are none. */
+  unredactable: count.optional(),
   /** The numbers of generated responses that reached their token limit, and that kept repeating themselves. Absent if there are none. */
   cutOff: count.optional(),
   looping: count.optional(),

@@ -66,6 +66,7 @@ const tryItSchema = z.object({
   tokens: count,
   isTruncated: z.boolean(),
   unlikeTraining: unlikenessSchema.optional(),
+  isUnredactable: z.literal(true).optional(),
 });
 export type TryItResult = z.infer<typeof tryItSchema>;
 

@@ -58,8 +58,8 @@ function casesIn(line: string | null): readonly GivenCase[] {
 /** Converts a prediction to its JSON output form, in which labels are given by name instead of by index. */
 export function plainPrediction(prediction: Prediction, labels: readonly string[]) {
   if (!('read' in prediction)) return prediction;
-  const { isTruncated, unlikeTraining } = prediction.read;
-  const notes = { isTruncated, ...(unlikeTraining && { unlikeTraining }) };
+  const { isTruncated, unlikeTraining, isUnredactable } = prediction.read;
+  const notes = { isTruncated, ...(unlikeTraining && { unlikeTraining }), ...(isUnredactable && { isUnredactable }) };
   const byLabel = (values: readonly number[]) =>
     Object.fromEntries(labels.map((label, index) => [label, values[index] ?? 0]));
   switch (prediction.kind) {

@@ -44,7 +44,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
     adapter.kind === 'written'
       ? await predicted({ ...model, parameters: model.initial, maxNewTokens: undefined }, given)
       : null;
-  const { encoded, isTruncated, unlikeTraining } = adapter.read;
+  const { encoded, isTruncated, unlikeTraining, isUnredactable } = adapter.read;
   const { finding = null } = model.decision ?? {};
   return {
     labels: [...model.labels],
@@ -64,6 +64,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
     tokens: encoded.ids.length,
     isTruncated,
     ...(unlikeTraining && { unlikeTraining }),
+    ...(isUnredactable && { isUnredactable }),
   };
 }
 

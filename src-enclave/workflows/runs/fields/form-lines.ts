@@ -11,7 +11,7 @@ import type { ReadCase } from '../../../ml/tasks/task-kind.ts';
 import type { Cell } from '../predict/table-formats.ts';
 
 export type FilledValue = Omit<Extracted, 'quote'> & {
-  /** The quotation with the words around it, as the model read them. It is empty if there is no quotation. */
+  /** The quotation with the words around it, as the model read them. It is empty if there is no quotation, or if it is withheld. */
   readonly passage: string;
   /** The place of the quotation in the text before redaction, in UTF-16 code units. */
   readonly quote: Extracted['quote'];
@@ -22,7 +22,7 @@ const passageReach = 50;
 
 export function filledValues(
   fields: readonly Extracted[],
-  { text, edits }: Pick<ReadCase, 'text' | 'edits'>,
+  { text, edits, isUnredactable }: Pick<ReadCase, 'text' | 'edits' | 'isUnredactable'>,
 ): readonly FilledValue[] {
   return fields.map(({ value, confidence, review, quote }) => {
     if (quote === null) return { value, confidence, review, quote, passage: '' };
@@ -30,7 +30,8 @@ export function filledValues(
     const before = text.slice(from, quote.start).replace(from > 0 ? /^\S*\s/ : /^/, '');
     const after = text.slice(quote.end, to).replace(to < text.length ? /\s\S*$/ : /$/, '');
     const passage = `${before}${text.slice(quote.start, quote.end)}${after}`.replaceAll(/\s+/g, ' ').trim();
-    return { value, confidence, review, passage, quote: movedSpans([quote], invertEdits(edits))[0] ?? null };
+    const [place = null] = movedSpans([quote], invertEdits(edits));
+    return { value, confidence, review, passage: isUnredactable ? '' : passage, quote: place };
   });
 }
 

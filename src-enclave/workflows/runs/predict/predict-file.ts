@@ -235,7 +235,7 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
     tally[total] = (tally[total] ?? 0) + 1;
   }
   for (const note of notesOn(prediction))
-    if (note === 'unsupported' || note === 'redrafted') tally[note] = (tally[note] ?? 0) + 1;
+    if (note === 'unsupported' || note === 'redrafted' || note === 'unredactable') tally[note] = (tally[note] ?? 0) + 1;
   if (prediction.kind !== 'label') return;
   const said = expectDefined(tally.labels[prediction.label], 'label');
   said.predicted += 1;

@@ -18,6 +18,7 @@ import { checkIfRestated } from './check-if-restated.ts';
 import { otherLanguageTest } from './model-languages.ts';
 import type { Predictor } from './predictor.ts';
 import { unlikenessOf } from './text-profile.ts';
+import { unredactableTest, withoutQuotes } from './withheld-quotes.ts';
 import { noteSeparator } from '../../../common/schemas/datasets/patient-notes.ts';
 
 /** `own` lists the identifiers in the other cells of the text's row. */
@@ -73,11 +74,13 @@ export async function readCases(model: Predictor, cases: readonly NewCase[]): Pr
     model.languages,
     cases.map(({ text }) => text),
   );
+  const isUnredactable = masking === null ? null : await unredactableTest(cases);
   const all: (Read | Unanswered)[] = [];
   for (const given of cases) {
     const mask = (text: string): Masked =>
       (masking && masks?.editedAs(masking, text, given.own)) ?? { text, edits: [] };
-    all.push(readCase(model, given, mask, isOtherLanguage));
+    const read = readCase(model, given, mask, isOtherLanguage);
+    all.push(read.kind === 'read' && isUnredactable?.(given) ? { ...read, isUnredactable: true } : read);
     await turn();
   }
   return all;
@@ -115,7 +118,11 @@ export async function answerCases(
     const answered = await predict(model, batch, signal);
     for (const [row, one] of batch.entries()) answers.set(one, await withCheck(model, one, answered[row]));
   }
-  return all.map((one) => (one.kind === 'read' ? { ...expectDefined(answers.get(one), 'answer'), read: one } : one));
+  return all.map((one) => {
+    if (one.kind !== 'read') return one;
+    const said = expectDefined(answers.get(one), 'answer');
+    return { ...(one.isUnredactable ? withoutQuotes(said) : said), read: one };
+  });
 }
 
 /** Redacts, encodes and predicts the cases, with the same guarantees and failures as `answerCases`. */

@@ -52,13 +52,14 @@ type Notes = PredictionDetails['notes'];
 /** Returns why a row has no prediction, or why its prediction needs care. */
 export function notesOn(prediction: Prediction): Notes {
   if (!('read' in prediction)) return [prediction.kind];
-  const { isTruncated, unlikeTraining } = prediction.read;
+  const { isTruncated, unlikeTraining, isUnredactable } = prediction.read;
   const isEmpty = prediction.kind === 'spans' && prediction.spans.length === 0;
   const first: Notes = isTruncated ? ['truncated'] : isEmpty ? ['noSpan'] : [];
   const { unfinished, isRedrafted, checked } = prediction.kind === 'written' ? prediction : {};
   const last: Notes = checked?.unsupported.length ? ['unsupported'] : [];
   const drafted: Notes = isRedrafted ? ['redrafted'] : [];
-  return [...first, unfinished, ...drafted, unlikeTraining, ...last].filter((note) => note !== undefined);
+  const withheld: Notes = isUnredactable ? ['unredactable'] : [];
+  return [...first, unfinished, ...drafted, unlikeTraining, ...withheld, ...last].filter((note) => note !== undefined);
 }
 
 export const noteText = (notes: Notes, language: ResultLanguage): string => sayRowNotes(notes, language).join(' / ');

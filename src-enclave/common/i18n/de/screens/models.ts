@@ -159,6 +159,8 @@ export const models: Translation<typeof english> = {
       language: 'Dieser Text ist in einer anderen Sprache verfasst als die Trainingstexte.',
       advice: 'Die Vorhersage kann unzuverlässig sein, auch wenn ihre Wahrscheinlichkeit hoch ist.',
     },
+    unredactable:
+      'Die De-Identifizierung unterstützt die Sprache dieses Texts nicht. Er kann seine Identifikatoren behalten.',
     truncatedTitle: 'Der Text wurde gekürzt.',
     truncated:
       'Der Text überschreitet die Längengrenze dieses Modells. Nur die ersten {{tokens}} Token wurden verwendet.',

@@ -152,6 +152,7 @@ export const models = {
       language: 'This text is in another language than the training texts.',
       advice: 'The prediction may be unreliable, even if its probability is high.',
     },
+    unredactable: 'Redaction does not support this text’s language, so the text can keep its identifiers.',
     truncatedTitle: 'The text was truncated.',
     truncated: 'The text exceeds this model’s length limit. Only the first {{tokens}} tokens were used.',
     eachHelp: 'A label is predicted if its probability reaches its threshold.',
