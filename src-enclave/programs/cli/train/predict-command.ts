@@ -68,8 +68,10 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
 
 /** @throws Failure option-invalid, run-exists before anything starts. */
 export async function runPredict(asked: Invocation): Promise<ExitCode> {
-  const refusals = await refusalsFor(asked);
-  return await withModelKey(asked, async (unlocked) => await predict(unlocked, refusals));
+  return await withModelKey(
+    asked,
+    async (unlocked) => await predict(unlocked, await refusalsFor({ ...asked, context: unlocked.context })),
+  );
 }
 
 async function predict({ given, isJson, context, print }: Invocation, refusals: ReadRefusals): Promise<ExitCode> {

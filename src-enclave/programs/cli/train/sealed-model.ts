@@ -2,18 +2,32 @@
 
 import { isSealedAdapter } from '../../../ml/model/adapters/sealed-adapter.ts';
 import type { Invocation } from '../invocation.ts';
+import { terminalPrompter } from '../prompter.ts';
 
-/** @param work Gets the invocation without `--passphrase-file`. @throws Failure vault-locked, passphrase-wrong, dataset-missing. */
+/**
+ * @param work Gets the invocation without `--passphrase-file`. Its context has the passphrase if the user has typed it.
+ * @throws Failure vault-locked, passphrase-wrong, dataset-missing.
+ */
 export async function withModelKey<Result>(
   asked: Invocation,
   work: (asked: Invocation) => Promise<Result>,
+  terminal = terminalPrompter(asked),
 ): Promise<Result> {
   const { passphraseFile: _passphraseFile, ...given } = asked.given;
+  let { context } = asked;
+  const prompter = terminal && {
+    ...terminal,
+    secret: async (message: string) => {
+      const typedPassphrase = await terminal.secret(message);
+      context = { ...context, typedPassphrase };
+      return typedPassphrase;
+    },
+  };
   const vault = namesSealedModel(asked)
-    ? await (await import('../open-hospital.ts')).openStored(asked, { allowsSharedAccess: true })
+    ? await (await import('../open-hospital.ts')).openStored(asked, { allowsSharedAccess: true, prompter })
     : null;
   try {
-    return await work({ ...asked, given });
+    return await work({ ...asked, given, context });
   } finally {
     vault?.close();
   }
