@@ -279,8 +279,9 @@ export async function planStudy(
   const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
   const isTimed = cut === null && (together === 'steps' || !('flower' in study));
   const measured = deadline === null && isTimed && { deadlineFactor };
-  // Without secure aggregation of updates, an office that poses as the other hospitals can read an update whoever makes the keys. A split
-  // study has no updates, so own keys protect its pooled counts.
+  // If the hospitals make their own keys, the office cannot pose as some of them to read another's part of a secure sum. That protects a
+  // study with secure aggregation, and the pooled counts of a split study. In any other study, such an office could still read a hospital's
+  // model update, so the office issues the keys.
   const poolsSplitCounts = cut !== null && countTopics.some((topic) => namedFor(study, topic).length > 1);
   const keys = (isSecure(recipe.federation?.aggregation ?? 'fedavg') || poolsSplitCounts) && { ownKeys: true as const };
   return {
