@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { assetPath } from '../../../src-enclave/common/base/assets.ts';
 import { exportAdapter } from '../../../src-enclave/workflows/export/export-adapter.ts';
 import { predictTexts } from '../../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
@@ -27,12 +28,21 @@ async function exportedAdapter(training: Training) {
 it.each<[string, Training]>([
   ['load_adapter.py', {}],
   ['merge.py', { sparse }],
-])('an export that needs %s includes it, and its card says so', async (script, training) => {
-  const { folder } = await exportedAdapter(training);
-  expect(readdirSync(folder)).toEqual(expect.arrayContaining([script, 'classify.py', 'keyword_search.py']));
-  expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain(script);
-  expect(existsSync(join(folder, 'merge.py'))).toBe(training.sparse !== undefined);
-});
+])(
+  'an export that needs %s includes it with the scripts that it imports, and its card says so',
+  async (script, training) => {
+    const { folder } = await exportedAdapter(training);
+    const files = readdirSync(folder);
+    const imported = files
+      .filter((name) => name.endsWith('.py'))
+      .flatMap((name) => [...readFileSync(join(folder, name), 'utf8').matchAll(/^(?:from|import) (\w+)/gm)])
+      .map(([, module]) => `${module}.py`)
+      .filter((name) => existsSync(assetPath('export', name)));
+    expect(files).toEqual(expect.arrayContaining([script, 'classify.py', ...imported]));
+    expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain(script);
+    expect(existsSync(join(folder, 'merge.py'))).toBe(training.sparse !== undefined);
+  },
+);
 
 const withPrefixedNames = `
 import json, shutil, sys
