@@ -5,7 +5,6 @@ import { rm } from 'node:fs/promises';
 import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import type { Client } from '../../src-enclave/common/ipc/contract.ts';
 import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
-import type { FileQuestion } from '../../src-enclave/common/schemas/datasets/file-questions.ts';
 import type {
   PredictionProgress,
   PredictionRequest,
@@ -15,7 +14,7 @@ import type { FailureRecord } from '../../src-enclave/common/schemas/results/run
 import type { TriedModel } from '../../src-enclave/common/schemas/results/tried-models.ts';
 import type { Saved } from '../contract/index.ts';
 import type { PredictionState } from '../contract/predictions.ts';
-import type { Tickets } from './tickets.ts';
+import type { TicketedPath, Tickets } from './tickets.ts';
 
 type FileOrder = TriedModel & { readonly ticket: string; readonly request: PredictionRequest };
 type Order = (FileOrder & { readonly folder: string }) | RestRequest;
@@ -28,15 +27,7 @@ type PredictionsOptions = {
   readonly onChanged: (state: PredictionState) => void;
 };
 
-/** Ends an attempt without using up the file's ticket. */
-class Unanswered extends Error {
-  readonly question: FileQuestion;
-
-  constructor(question: FileQuestion) {
-    super('a question about the file is open');
-    this.question = question;
-  }
-}
+type Outcome = Pick<PredictionState, 'state'> & Partial<Pick<PredictionState, 'question' | 'result'>>;
 
 export class Predictions {
   readonly #options: PredictionsOptions;
@@ -81,21 +72,22 @@ export class Predictions {
     this.#change({ progress });
   }
 
-  async #predict(order: Order): Promise<PredictionState['result']> {
+  async #predict(order: Order): Promise<Outcome> {
     const { tickets, models, deliver } = this.#options;
     if (!('ticket' in order)) {
       await models.predictRest(order);
-      return null;
+      return { state: 'done' };
     }
     const { ticket, ...asked } = order;
-    return await tickets.use(ticket, async ({ path, isOwned }) => {
+    const predictFile = async ({ path, isOwned }: TicketedPath): Promise<Outcome> => {
       const answered = await models.predict({ ...asked, path });
-      if ('question' in answered) throw new Unanswered(answered.question);
+      if ('question' in answered) return { state: 'stopped', question: answered.question };
       // An uploaded copy is no longer needed.
       if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
       const saved: Saved = deliver(order.folder, answered.saved, () => this.#endDownload(saved));
-      return { ...answered, saved };
-    });
+      return { state: 'done', result: { ...answered, saved } };
+    };
+    return await tickets.use(ticket, predictFile, ({ state }) => state === 'done');
   }
 
   /** Stops offering a file that the browser shell has deleted, unless a later file has replaced it. */
@@ -106,11 +98,10 @@ export class Predictions {
 
   async #work(order: Order): Promise<void> {
     try {
-      const result = await this.#predict(order);
-      this.#order = null;
-      this.#change({ state: 'done', result });
+      const outcome = await this.#predict(order);
+      if (outcome.state === 'done') this.#order = null;
+      this.#change(outcome);
     } catch (error) {
-      if (error instanceof Unanswered) return this.#change({ state: 'stopped', question: error.question });
       const failure = this.#options.describe(error);
       this.#change(failure.code === 'cancelled' ? { state: 'stopped' } : { state: 'failed', failure });
     }

@@ -54,14 +54,20 @@ export class Tickets {
 
   /**
    * Runs `work` on the path behind a file handle (`ticket`). The handle is invalidated only on success, so that the user can fix a problem
-   * and retry. @throws The same errors as `peek`, and whatever `work` throws.
+   * and retry.
+   * @param isDone Returns false for a result after which the file is still needed.
+   * @throws The same errors as `peek`, and whatever `work` throws.
    */
-  async use<T>(ticket: string, work: (file: TicketedPath) => Promise<T>): Promise<T> {
+  async use<T>(
+    ticket: string,
+    work: (file: TicketedPath) => Promise<T>,
+    isDone: (value: T) => boolean = () => true,
+  ): Promise<T> {
     const file = this.peek(ticket);
     this.#inUse.add(ticket);
     try {
       const value = await work(file);
-      this.#invalidate(ticket);
+      if (isDone(value)) this.#invalidate(ticket);
       return value;
     } finally {
       this.#inUse.delete(ticket);
