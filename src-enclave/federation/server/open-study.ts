@@ -8,11 +8,11 @@ import { asFailure } from '../../common/base/failure.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { statusFileName, statusFileText } from '../../common/ipc/status-file.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { initialHeadOf } from '../../ml/training/linear/fit-linear.ts';
-import { expectOptimiserMemory } from './optimiser-memory.ts';
+import { expectOptimiserMemory } from '../../ml/training/linear/many-labels/optimiser-memory.ts';
 import type { ServerLayersWork } from './server-layers.ts';
 import { linearPlanOf } from './stepping-plan.ts';
 import type { StudyFiles } from './study-files.ts';
@@ -75,7 +75,8 @@ export class OpenStudy {
       server = StudyServer.open({ ...own, padsFolder: pads, makeEvidence, clock: systemClock, log, onCard });
       if (!server.isFinished) {
         const plan = linearPlanOf(terms.recipe, initialAdapter);
-        if (plan) expectOptimiserMemory(terms, initialHeadOf(plan.task, initialAdapter)?.shape[1] ?? 0);
+        const width = plan ? initialHeadOf(plan.task, initialAdapter)?.shape[1] : serverLayers?.limits.width;
+        expectOptimiserMemory(decodeTerms(terms).linear, terms.recipe.labels.length, width ?? 0);
         if (terms.waitsForPads && pads === null) throw failureFor('pad-unusable', 'padsNeededToServe');
         for (const [hospital, { kind }] of await server.padShortages())
           log('pad-book-needed', { hospital, reason: kind });

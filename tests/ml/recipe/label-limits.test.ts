@@ -43,7 +43,7 @@ it('refuses scores or an optimiser that do not fit into memory', () => {
     );
   expect(check(10_000, 384)).not.toThrow();
   expect(check(50_000, 384)).toThrow(/Evaluating 50,000 rows with 2,000 labels.*--split/);
-  expect(check(100, 4096)).toThrow(/The linear stage.*a smaller model/);
+  expect(check(100, 4096)).toThrow(/the linear stage.*a smaller model/);
 });
 
 it('journals the results of forty hospitals for 2,000 labels', () => {

@@ -99,12 +99,9 @@ export const runFailures = {
   importWithSchema: 'Importieren Sie die Tabelle erneut mit einem Schema',
   labelsNotPrivate:
     'Für {{rare}} der Labels gibt es weniger als {{minimum}} Patienten. Differential Privacy schützt die Label-Liste des Modells nicht, daher würde sie verraten, dass solche Patienten in den Daten sind. Geben Sie alle möglichen Labels vor, oder entfernen Sie diese Zeilen.',
-  evaluating: 'Die Auswertung von {{rows}} Zeilen',
-  smallerSets: 'kleinere Validierungs- und Testdatensätze',
-  linearStage: 'Die lineare Stufe',
   smallerModel: 'ein kleineres Modell',
-  labelMemory:
-    '{{work}} braucht bei {{labels}} Labels mindestens {{needed}} Arbeitsspeicher, aber hier sind nur {{memory}} nutzbar. Wählen Sie {{advice}} oder weniger Labels.',
+  evaluationMemory:
+    'Die Auswertung von {{rows}} Zeilen braucht bei {{labels}} Labels mindestens {{needed, bytes}} Arbeitsspeicher, aber hier sind nur {{memory, bytes}} nutzbar. Wählen Sie kleinere Validierungs- und Testdatensätze oder weniger Labels.',
   patientInTwoHospitals:
     'Die Aufteilungsdatei ordnet die Zeilen eines Patienten mehreren Krankenhäusern zu, daher würde die Garantie der Differential Privacy für ihn nicht gelten. Ordnen Sie jeden Patienten einem Krankenhaus zu, oder entfernen Sie die Krankenhäuser aus der Datei.',
   trainingMemory:

@@ -50,7 +50,7 @@ export const sharedFailures = {
   padsNeededToServe:
     'Diese Studie braucht Schlüsselbücher. Erstellen Sie sie auf der Seite der Studie, und starten Sie dann den Server erneut.',
   optimiserMemory:
-    'Bei {{labels}} Labels braucht die lineare Stufe dieser Studie mindestens {{needed, bytes}} Arbeitsspeicher, aber der Server kann nur {{memory, bytes}} nutzen. Geben Sie dem Server mehr Arbeitsspeicher, oder legen Sie die Studie mit einem kleineren Modell oder weniger Labels an.',
+    'Bei {{labels}} Labels braucht die lineare Stufe mindestens {{needed, bytes}} Arbeitsspeicher, kann aber nur {{memory, bytes}} nutzen. Wählen Sie ein kleineres Modell oder weniger Labels, oder erweitern Sie den Arbeitsspeicher. In einer Studie braucht ihn der Server.',
   engineCannotRun: 'Die Engine konnte dieses Modell nicht ausführen (technische Angabe: {{reason}}).',
   engineStopped: 'Die Engine wurde unerwartet beendet. Wählen Sie $t(controls.resume), um fortzufahren.',
   engineClosed: 'Die Engine wurde geschlossen.',

@@ -89,13 +89,11 @@ export const runFailures = {
     'Fewer than {{minimum}} patients have {{rare}} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels, or remove those rows.',
   labelsNotPrivate_terminal:
     'Fewer than {{minimum}} patients have {{rare}} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels with --labels, or remove those rows.',
-  evaluating: 'Evaluating {{rows}} rows',
-  smallerSets: 'smaller validation and test sets',
-  smallerSets_terminal: 'smaller validation and test sets (--split)',
-  linearStage: 'The linear stage',
   smallerModel: 'a smaller model',
-  labelMemory:
-    '{{work}} with {{labels}} labels needs at least {{needed}} of memory, but only {{memory}} can be used here. Choose {{advice}}, or fewer labels.',
+  evaluationMemory:
+    'Evaluating {{rows}} rows with {{labels}} labels needs at least {{needed, bytes}} of memory, but only {{memory, bytes}} can be used here. Choose smaller validation and test sets, or fewer labels.',
+  evaluationMemory_terminal:
+    'Evaluating {{rows}} rows with {{labels}} labels needs at least {{needed, bytes}} of memory, but only {{memory, bytes}} can be used here. Choose smaller validation and test sets (--split), or fewer labels.',
   patientInTwoHospitals:
     'The split file assigns one patient’s rows to several hospitals, so the guarantee of differential privacy would not hold for that patient. Assign each patient to one hospital, or remove the hospitals from the file.',
   patientInTwoHospitals_terminal:

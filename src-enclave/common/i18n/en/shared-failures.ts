@@ -55,7 +55,7 @@ export const sharedFailures = {
   padsNeededToServe_terminal:
     'This study needs pad books. Start the server from the operator’s folder that the study office creates with cloister pad issue, or pass the books’ folder with --pads.',
   optimiserMemory:
-    'With {{labels}} labels, this study’s linear stage needs at least {{needed, bytes}} of memory, but the server can use only {{memory, bytes}}. Give the server more memory, or create the study with a smaller model or fewer labels.',
+    'With {{labels}} labels, the linear stage needs at least {{needed, bytes}} of memory, but can use only {{memory, bytes}}. Choose a smaller model or fewer labels, or add memory. In a study, it is the server that needs this memory.',
   engineCannotRun: 'The engine could not run this model: {{reason}}',
   engineStopped: 'The engine stopped unexpectedly. Choose $t(controls.resume) to continue.',
   engineStopped_terminal: 'The engine stopped unexpectedly. Run the same command again with --resume.',

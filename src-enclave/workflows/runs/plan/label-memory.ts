@@ -1,12 +1,9 @@
 // Checks before training starts whether the arrays that grow with the number of labels fit into memory.
 
-import { failureFor, quantity } from '../../../common/i18n/failure-messages.ts';
-import { sentence } from '../../../common/i18n/message.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
-import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
 import type { Recipe } from '../../../common/schemas/recipe.ts';
-import { formatBytes } from '../../../reports/format.ts';
-import { optimiserBytes } from '../../../ml/training/linear/many-labels/sizes.ts';
+import { expectOptimiserMemory } from '../../../ml/training/linear/many-labels/optimiser-memory.ts';
 
 type Model = {
   readonly head: { readonly kind: string; readonly classes?: number };
@@ -27,20 +24,9 @@ export function expectLabelMemory(
   memory = bufferBytes(),
 ): void {
   if (head.kind !== 'classification' || head.classes === undefined) return;
+  const labels = head.classes;
+  expectOptimiserMemory(stage, labels, config.hiddenSize, memory);
   const rows = Math.max(0, ...heldOut.map(({ length }) => length));
-  const ofScores = bytesPerScore * rows * head.classes;
-  const shape = { outputs: head.classes, width: config.hiddenSize, words: stage?.words === true };
-  const ofFit = stage && isForManyLabels(stage) ? optimiserBytes(shape) : 0;
-  if (Math.max(ofScores, ofFit) <= memory) return;
-  const [work, advice] =
-    ofScores > ofFit
-      ? [sentence('failures.evaluating', { rows }), sentence('failures.smallerSets')]
-      : [sentence('failures.linearStage'), sentence('failures.smallerModel')];
-  throw failureFor('option-invalid', 'labelMemory', {
-    work,
-    labels: head.classes,
-    needed: quantity(formatBytes(Math.max(ofScores, ofFit))),
-    memory: quantity(formatBytes(memory)),
-    advice,
-  });
+  const needed = bytesPerScore * rows * labels;
+  if (needed > memory) throw failureFor('option-invalid', 'evaluationMemory', { rows, labels, needed, memory });
 }

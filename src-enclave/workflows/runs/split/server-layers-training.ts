@@ -8,7 +8,6 @@ import { planNoise } from '../../../security/privacy/plan-noise.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { CutExamples } from '../../../federation/server/hidden-states.ts';
 import type { OpenServerLayers } from '../../../federation/server/open-study.ts';
-import { expectOptimiserMemory } from '../../../federation/server/optimiser-memory.ts';
 import { cutLimits } from '../../../ml/training/activations/cut-parts.ts';
 import { textsSha256 } from '../../../ml/training/batching/encode.ts';
 import { BackModel } from '../../../ml/training/activations/split-answers.ts';
@@ -79,7 +78,6 @@ async function openUpperLayers(
       'option-invalid',
       `The layers after the cut need at least ${formatBytes(shortage.needed)} of memory, but this server has ${formatBytes(shortage.memory)}. They would fit with ${shortage.ways}.`,
     );
-  expectOptimiserMemory(terms, checkpoint.config.hiddenSize);
   const threads = engineThreads(choice, checkpoint.config);
   log?.('layers-opened', { arithmetic, threads });
   return { definition, executor: cpuRunExecutor(arithmetics, weightSource(checkpoint.weights), { threads }) };
