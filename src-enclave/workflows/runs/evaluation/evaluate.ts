@@ -36,7 +36,7 @@ import { HeldOutFile } from './held-out-file.ts';
 import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
-import { versionWithoutOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
+import { redactsOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
 import { chosenDecoding } from '../../../common/options/decoding.ts';
 import { maskStyleFor } from '../../../ml/model/adapters/adapter-files.ts';
 
@@ -101,7 +101,8 @@ export async function* evaluate(
         patientLevel: sidecar?.patientLevel,
         splitsByHash: sidecar?.splitsByHash,
         maskStyle: maskStyleFor(sidecar),
-        masksOwnIdentifiers: sidecar?.masking?.version !== versionWithoutOwnIdentifiers,
+        // With --mask-identifiers, a model without redaction gets the current rules, as in `predict`.
+        masksOwnIdentifiers: redactsOwnIdentifiers(sidecar?.masking ?? {}),
       },
       'evaluate',
       datasets,
