@@ -2,6 +2,7 @@
 // its rows all read this one join. It leaves out withdrawn people, and needs the same permission as labelling.
 
 import { z } from 'zod';
+import { computedOnce } from '../../../common/base/computed-once.ts';
 import type { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { sentence } from '../../../common/i18n/message.ts';
@@ -100,7 +101,7 @@ export class DatasetTable {
   readonly #revision: string;
   /** The labels, in the order to which a row's `labels` refer. */
   readonly names: readonly string[];
-  #loaded: Promise<ReadonlyMap<number, PooledRow>> | null = null;
+  readonly #loaded = new Map<'rows', Promise<ReadonlyMap<number, PooledRow>>>();
   #entries: (ReturnType<typeof readEntries> & { readonly changes: number }) | null = null;
 
   /** @param version Any version of the import to open, or null for the newest. @throws Failure dataset-missing, not-permitted. */
@@ -163,11 +164,7 @@ export class DatasetTable {
   /** Works like `rows`, but returns only what is stored of each. */
   async sources(only?: ReadonlySet<number>): Promise<Iterable<PooledRow> | AsyncIterable<PooledRow>> {
     if (this.card.contentBytes > maxCachedBytes) return this.#read(only);
-    this.#loaded ??= this.#load().catch((error: unknown) => {
-      this.#loaded = null;
-      throw error;
-    });
-    const all = await this.#loaded;
+    const all = await computedOnce(this.#loaded, 'rows', async () => await this.#load());
     return only ? [...only].toSorted((a, b) => a - b).flatMap((row) => all.get(row) ?? []) : all.values();
   }
 

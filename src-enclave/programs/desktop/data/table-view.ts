@@ -1,5 +1,6 @@
 // Shows a dataset's table to the app, one page or one row at a time. The audit log counts each row once, before its text is sent.
 
+import { computedOnce } from '../../../common/base/computed-once.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import {
@@ -52,7 +53,7 @@ export class TableView {
   readonly #restorers = new Map<number, (() => Promise<void>)[]>();
   #check: RandomCheck | null = null;
   /** Turning a page, or opening the table after its rows to review were counted, selects the same rows again. */
-  #latest: { readonly key: string; readonly selected: Promise<Selected> } | null = null;
+  readonly #latest = new Map<string, Promise<Selected>>();
 
   constructor(table: DatasetTable) {
     this.table = table;
@@ -141,13 +142,8 @@ export class TableView {
 
   async #select(filter: LabelFilter): Promise<Selected> {
     const key = canonicalJson([filter, this.table.changes()]);
-    if (this.#latest?.key !== key) this.#latest = { key, selected: this.#filtered(filter) };
-    try {
-      return await this.#latest.selected;
-    } catch (error) {
-      this.#latest = null;
-      throw error;
-    }
+    if (!this.#latest.has(key)) this.#latest.clear();
+    return await computedOnce(this.#latest, key, async () => await this.#filtered(filter));
   }
 
   async #filtered(filter: LabelFilter): Promise<Selected> {
