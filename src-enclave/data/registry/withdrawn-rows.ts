@@ -9,7 +9,7 @@ import { shortHash } from '../../security/storage/person-key.ts';
 import { cellIn } from '../readers/column-names.ts';
 import { identifiersToRedact } from '../readers/own-identifiers.ts';
 import type { NumberedRecord, RevisionObserver } from '../readers/source-types.ts';
-import { idIn } from '../rows/plain/patient-column.ts';
+import { idReader } from '../rows/plain/patient-column.ts';
 import type { ScreenedFile } from '../rows/plain/screen-file.ts';
 import { gateOfKind } from './consent/id-kinds.ts';
 import { Register } from './consent/register.ts';
@@ -116,13 +116,16 @@ export async function withdrawnLetters(file: CheckedFile, { imports }: KnownRefu
 type Identifiers = Map<string, Set<string>>;
 
 /** A FHIR patient also has the IDs that are linked to it and the identifiers of them all, which have no column. */
-function idsOf(record: NumberedRecord, { idColumns }: CheckedFile, identifiers: Identifiers) {
-  const { document, linkedIds = [] } = record;
-  const further = [document?.patientId ?? '', ...linkedIds].flatMap((id) => [...(identifiers.get(id) ?? [])]);
-  return [
-    ...idColumns.map((column) => ({ column, id: idIn(record, column) })),
-    ...[...linkedIds, ...further].map((id) => ({ column: null, id })),
-  ];
+function idsReader({ idColumns }: CheckedFile, identifiers: Identifiers) {
+  const readers = idColumns.map((column) => ({ column, idIn: idReader(column) }));
+  return (record: NumberedRecord) => {
+    const { document, linkedIds = [] } = record;
+    const further = [document?.patientId ?? '', ...linkedIds].flatMap((id) => [...(identifiers.get(id) ?? [])]);
+    return [
+      ...readers.map(({ column, idIn }) => ({ column, id: idIn(record) })),
+      ...[...linkedIds, ...further].map((id) => ({ column: null, id })),
+    ];
+  };
 }
 
 const collectorOf = (identifiers: Identifiers): RevisionObserver => ({
@@ -149,8 +152,9 @@ export async function withdrawnRows(file: CheckedFile, known: KnownRefusals, now
   const isStoredLetter = await letterTestFor(known, file);
   const matches = new Map<string, Match | null>();
   const identifiers: Identifiers = new Map();
+  const idsOf = idsReader(file, identifiers);
   for await (const record of file.records({ skips: file.isRefused, listsIdentifiers: true }, collectorOf(identifiers)))
-    for (const { column, id } of idsOf(record, file, identifiers)) {
+    for (const { column, id } of idsOf(record)) {
       const key = JSON.stringify([column, id]);
       if (id !== '' && !matches.has(key)) matches.set(key, matchOf(id));
       const match = matches.get(key);

@@ -15,10 +15,19 @@ import { isMissingId } from '../leakage/likely-patients.ts';
 /** A longer value is a text, such as what the patient said in a dialogue. */
 const maxIdLength = 200;
 
-/** Returns a record's ID, which is empty if it has none. REDCap keeps a field in only one of a record's rows. */
-export function idIn({ fields, recordRows }: SourceRecord, column: string): string {
-  const cells = [fields, ...(recordRows ?? [])].map((row) => row.get(column)?.trim() ?? '');
-  return cells.find((id) => !isMissingId(id)) ?? '';
+/**
+ * Returns a function that gives a record's ID, which is empty if it has none. REDCap keeps a field in only one of a record's rows. The
+ * letters of one record are consecutive, so its rows are searched once.
+ */
+export function idReader(column: string): (record: SourceRecord) => string {
+  const idIn = (rows: SourceRecord['recordRows'] = []): string =>
+    rows.map((row) => row.get(column)?.trim() ?? '').find((id) => !isMissingId(id)) ?? '';
+  let searched: SourceRecord['recordRows'];
+  let ofRecord = '';
+  return ({ fields, recordRows }) => {
+    if (recordRows !== searched) [searched, ofRecord] = [recordRows, idIn(recordRows)];
+    return idIn([fields]) || ofRecord;
+  };
 }
 
 /** The values of one column that may identify the patient. */
@@ -27,6 +36,7 @@ export class IdColumn {
   /** The number of each row's patient, by the row's number. Patients are numbered from 1 in the order of their first rows. */
   readonly patients: number[] = [];
   readonly #kind: PatientColumn['kind'];
+  readonly #idIn: ReturnType<typeof idReader>;
   readonly #numbers = new Map<string, number>();
   filled = 0;
   hasTexts = false;
@@ -34,6 +44,7 @@ export class IdColumn {
   constructor({ name, kind }: PatientColumn) {
     this.name = name;
     this.#kind = kind;
+    this.#idIn = idReader(name);
   }
 
   get distinct(): number {
@@ -41,7 +52,7 @@ export class IdColumn {
   }
 
   add(record: NumberedRecord): void {
-    const id = idIn(record, this.name);
+    const id = this.#idIn(record);
     this.hasTexts ||= id.length > maxIdLength;
     if (id === '' || this.hasTexts) return;
     // A cell may be a slice of a large chunk of the file, which it would keep in memory unless it is copied.
