@@ -14,10 +14,9 @@ import {
   type Finding,
   type IdentifierClass,
 } from '../identifiers/identifier-class.ts';
-import { LanguageSample } from '../identifiers/language-sample.ts';
 import { RecordIdCheck } from '../identifiers/record-id-check.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
-import { unredactableTexts } from '../identifiers/unredactable-texts.ts';
+import { type UnredactableTexts, unredactableTexts } from '../identifiers/unredactable-texts.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { responseColumn } from '../readers/tables/chat-marks.ts';
 import { ownDetector } from '../identifiers/detectors/own-values.ts';
@@ -221,8 +220,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
       else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
       else {
-        tally.languages.add(first);
-        if (unredactable.leavesOut(row, [first, pair, isGenerative(task.task) ? outcome : null])) {
+        if (unredactable.leavesOut(row, [first, pair, isGenerative(task.task) ? outcome : null], first)) {
           tally.outsideWindow++;
           continue;
         }
@@ -286,7 +284,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     await lines.add(JSON.stringify(staged));
   }
   return {
-    ...(await tally.facts(summary, [...notes, ...outcomes.notes, ...unredactable.notes()])),
+    ...(await tally.facts(summary, [...notes, ...outcomes.notes, ...unredactable.notes()], unredactable)),
     ...(idCheck && { recordIds: idCheck.result() }),
     ...(labelValues.length > 0 && { labelValues }),
     ...(form && { form: form.form }),
@@ -312,7 +310,6 @@ class ReadingTally {
   withoutText = 0;
   withoutLabel = 0;
   outsideWindow = 0;
-  readonly languages = new LanguageSample();
   #rows = 0;
   #textsWithFindings = 0;
   readonly #findings = new Map<IdentifierClass, { findings: number; texts: number }>();
@@ -370,7 +367,11 @@ class ReadingTally {
     return 0;
   }
 
-  async facts(summary: ReadSummary | null, notes: readonly DataNote[]): Promise<ReadingFacts> {
+  async facts(
+    summary: ReadSummary | null,
+    notes: readonly DataNote[],
+    { languages }: UnredactableTexts,
+  ): Promise<ReadingFacts> {
     return {
       readers: readersVersion,
       rows: this.#rows,
@@ -389,7 +390,7 @@ class ReadingTally {
       })),
       detectors: Object.fromEntries(this.#detectors),
       textsWithFindings: this.#textsWithFindings,
-      languages: await this.languages.shares(),
+      languages: await languages.shares(),
       labels:
         this.#labels === null
           ? null

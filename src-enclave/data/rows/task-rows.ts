@@ -18,7 +18,6 @@ import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifi
 import { readRecords } from '../readers/read-records.ts';
 import { RowStore } from '../../security/storage/row-store.ts';
 import type { ReadControls, ReadOptions } from '../readers/source-types.ts';
-import { LanguageSample } from '../identifiers/language-sample.ts';
 import { unredactableTexts } from '../identifiers/unredactable-texts.ts';
 import { expectRedactable } from './plain/redactable.ts';
 import { PlausibilityCheck } from './plausibility.ts';
@@ -135,8 +134,7 @@ export async function readRows(
   });
   const store = new RowStore<Unredacted>(['first', 'second', 'own', ...(hasAnswers ? (['outcome'] as const) : [])]);
   let [last, characters, isHeld] = [-1, 0, true];
-  const languages = options.checksLanguage === true ? new LanguageSample() : null;
-  const unredactable = languages && (await unredactableTexts());
+  const unredactable = options.checksLanguage === true ? await unredactableTexts() : null;
   let skipped = -1;
   const skips: ReadOptions['skips'] = (record, row) => {
     if (options.reading?.skips?.(record, row) !== true) return false;
@@ -157,7 +155,6 @@ export async function readRows(
     const { row, first, second, outcome } = raw;
     if (row >= (options.firstRows ?? Infinity)) break;
     last = row;
-    if (first.trim() !== '') languages?.add([first, second ?? '', hasAnswers ? outcome : ''].join(' '));
     if (unredactable?.leavesOut(row, [first, second, hasAnswers ? outcome : null])) continue;
     if (first.trim() !== '' && outcome.trim() !== '' && wanted?.has(row) !== false) check.add(raw);
     if (wanted !== null && !wanted.has(row)) dropped.outsideSplit++;
@@ -180,7 +177,7 @@ export async function readRows(
   const { withoutText, withoutLabel } = dropped;
   if (draw.seen + withoutText + withoutLabel === 0 && skipped >= 0)
     throw failureFor('data-empty', 'allRefused', { name: basename(path) });
-  if (languages !== null) await expectRedactable(languages, path);
+  if (unredactable !== null) await expectRedactable(unredactable.languages, path);
   const findings = await check.notes();
   if (withoutText + withoutLabel > 0 && draw.seen === 0) {
     const text = sentence('failures.quoted', { text: columns.first });

@@ -8,7 +8,6 @@ import type { DataNote } from '../../common/i18n/note-messages.ts';
 import type { RedactOptions } from '../../common/options/run-options.ts';
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
 import { redactsOwnIdentifiers } from '../../data/identifiers/identifier-class.ts';
-import { LanguageSample } from '../../data/identifiers/language-sample.ts';
 import { unredactableTexts } from '../../data/identifiers/unredactable-texts.ts';
 import { identifiersToRedact } from '../../data/readers/own-identifiers.ts';
 import { readRecords } from '../../data/readers/read-records.ts';
@@ -44,11 +43,7 @@ async function* usableRows(
   const file = { path, reading, text, pair: pair ?? undefined, person: options.person ?? undefined };
   const { person = null, isRefused, refusedRows, withdrawn } = await screenPatients(file, options, controls);
   const named = [text, pair, id, person].filter((name) => name !== null);
-  const [columns, languages, left] = [
-    new ColumnFinder(basename(path), named),
-    new LanguageSample(),
-    new Set(withdrawn),
-  ];
+  const [columns, left] = [new ColumnFinder(basename(path), named), new Set(withdrawn)];
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
   const listsIdentifiers = redactsOwnIdentifiers(redaction?.masking);
   const readOptions = {
@@ -70,14 +65,13 @@ async function* usableRows(
       withdrawnRows++;
       continue;
     }
-    if (first.trim() !== '') languages.add(`${first} ${second ?? ''}`);
     if (unredactable?.leavesOut(row, [first, second])) continue;
     const textColumns = [columns.found(text), pair === null ? null : columns.found(pair)];
     const own = listsIdentifiers ? identifiersToRedact(identifiers, textColumns, patient) : [];
     yield { row, id: rowId, texts: { first, second, outcome: '', own } };
   }
   if (read > 0) await columns.end();
-  if (redaction !== null) await expectRedactable(languages, path);
+  if (unredactable !== null) await expectRedactable(unredactable.languages, path);
   notes.push(
     ...leftOutNotes({ refused: refusedRows.size, withdrawn: withdrawnRows }),
     ...(unredactable?.notes() ?? []),
