@@ -275,7 +275,7 @@ async function openDataset(
     begin: async ({ run: wanted, folder, isResumed, again = null, model, isPrivate }) => {
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(datasets.stoppedBy(name), request);
-      // A merge from an import, a restore or a change of the kind of ID has not made a new version yet (additions/apply-merges.ts).
+      // A merge from a restore or a change of the kind of ID has not made a new version yet (additions/apply-merges.ts).
       if (!isResumed && version === findDataset(data, dataset).version && (await hasUnappliedMerges(data, card)))
         throw failureFor('not-permitted', 'mergesUnapplied', { title: card.title });
       const atStart = isResumed ? await skippedRows(data, name, card) : null;

@@ -7,7 +7,7 @@ import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/data
 import type { LabelDecision, ListedLabel } from '../../common/schemas/datasets/label-review.ts';
 import { specOf, supports } from '../../common/schemas/tasks/index.ts';
 import { GivenLabels } from './given-labels.ts';
-import type { HospitalData } from './hospital-data.ts';
+import type { Stores } from './stores.ts';
 import { cardToLabel } from './labelled-versions.ts';
 import { requireLocalUse } from './permission.ts';
 import { rowValues } from './row-values.ts';
@@ -31,7 +31,7 @@ export function listed(labelled: LabelledRow): ListedLabel {
 }
 
 /** Returns the version whose rows the labels refer to. @throws Failure dataset-missing, option-invalid, not-permitted. */
-export function cardToReview(data: HospitalData, dataset: string, atMs: number): DatasetCard {
+export function cardToReview(data: Stores, dataset: string, atMs: number): DatasetCard {
   const { card, state } = data.datasets.version(dataset, null);
   if ((card.toLabel ?? card.labelled) !== undefined) return cardToLabel(data, dataset, atMs);
   if (state !== 'ready')
@@ -44,24 +44,24 @@ export function cardToReview(data: HospitalData, dataset: string, atMs: number):
 }
 
 /** Returns a value that changes when there is another version, a withdrawal, or a label from the labelling screen. */
-const stateOf = ({ vault, datasets }: HospitalData, card: DatasetCard): string =>
+const stateOf = ({ vault, datasets }: Stores, card: DatasetCard): string =>
   [card.dataset, card.version, datasets.revision(card.dataset), new GivenLabels(vault, card).revision()].join();
 
 export class LabelList {
   readonly card: DatasetCard;
   readonly names: readonly string[];
-  readonly #data: HospitalData;
+  readonly #data: Stores;
   readonly #store: GivenLabels;
   #state: string;
   readonly #rows = new Map<number, LabelledRow>();
 
-  private constructor(data: HospitalData, card: DatasetCard) {
+  private constructor(data: Stores, card: DatasetCard) {
     [this.#data, this.card, this.names] = [data, card, labelNamesOf(card)];
     [this.#store, this.#state] = [new GivenLabels(data.vault, card), stateOf(data, card)];
   }
 
   /** @throws Failure dataset-missing, dataset-damaged, option-invalid, not-permitted. */
-  static async open(data: HospitalData, dataset: string, atMs: number): Promise<LabelList> {
+  static async open(data: Stores, dataset: string, atMs: number): Promise<LabelList> {
     const card = cardToReview(data, dataset, atMs);
     if (!supports(card.task, 'labelling')) throw failureFor('option-invalid', 'checkOtherTask', { task: card.task });
     const list = new LabelList(data, card);

@@ -9,12 +9,12 @@ import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/data
 import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
 import { rowsOf, creationAt } from './card-facts.ts';
 import { GivenLabels, hasNewLabels, labelsSha256, type GivenLabel, outcomeOfLabels } from './given-labels.ts';
-import type { HospitalData } from './hospital-data.ts';
+import type { Stores } from './stores.ts';
 import { requireLocalUse } from './permission.ts';
 import type { PooledRow } from './stored-rows.ts';
 import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 
-type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records'>;
+type Registry = Pick<Stores, 'vault' | 'datasets' | 'records'>;
 export type UnlabelledCard = DatasetCard & { readonly toLabel: ToLabel };
 export type { PooledRow };
 
@@ -78,11 +78,7 @@ export function hasEnoughLabels(given: readonly Pick<GivenLabel & DatasetRow, 'l
  * Returns the version that contains all assigned labels, creating a new one unless the newest already has them.
  * @throws Failure data-empty if there are too few labels, disk-full, and the failures of `cardToLabel`.
  */
-export async function keepLabels(
-  data: Registry & Pick<HospitalData, 'log'>,
-  dataset: string,
-  atMs: number,
-): Promise<DatasetCard> {
+export async function keepLabels(data: Stores, dataset: string, atMs: number): Promise<DatasetCard> {
   const { vault, datasets } = data;
   const { toLabel, ...source } = cardToLabel(data, dataset, atMs);
   const newest = datasets.version(dataset, null).card;
@@ -135,7 +131,7 @@ export async function keepLabels(
  * @param onRegistered Runs in the transaction that registers the version.
  */
 export async function registerVersion(
-  { vault, datasets, log }: Registry & Pick<HospitalData, 'log'>,
+  { vault, datasets, log }: Stores,
   card: DatasetCard,
   { action = 'dataset.labelled', role = 'steward', counts }: Partial<Pick<AuditEvent, 'action' | 'role' | 'counts'>>,
   expectCurrent: () => void,

@@ -1,12 +1,15 @@
 // Signs a completed import, which registers it as a version of its dataset. It reads the source again if that is outdated, writes the rows,
-// applies the patients' decisions, and stores the version with its permission in one transaction.
+// applies the patients' decisions, and stores the version with its permission in one transaction. Merges of patients then reach every
+// dataset that they concern.
 
 import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import type { Arrangement } from '../import/arrange-rows.ts';
 import { writeContent } from '../import/build-content.ts';
 import type { FindingDecisions } from '../import/finding-decisions.ts';
 import { readStaging, type Staged } from '../import/staging.ts';
+import { applyMerges } from './additions/apply-merges.ts';
 import { keepChoices } from './additions/import-choices.ts';
 import { commitImport, hasOutdatedRevisions } from './additions/import-revisions.ts';
 import type { RegisterRequest } from './consent/register-request.ts';
@@ -63,6 +66,10 @@ export async function signImport(
     card = await registerImport(options, drafts, { draft, ...rows, ...consent }, steps.controls);
   }
   await drafts.remove(id);
+  await applyMerges(options.registry, options.nowMs()).catch((error: unknown) => {
+    // The import has succeeded, and a dataset that still lacks a merge refuses new runs (dataset-access.ts).
+    if (!(error instanceof Failure)) throw error;
+  });
   return card;
 }
 

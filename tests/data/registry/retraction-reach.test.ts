@@ -49,9 +49,17 @@ async function withMergingExport() {
   return { site, merging, marksOfSecond, train, test };
 }
 
-it('refuses to train on a patient whom an import has merged, until a file is added', async () => {
-  const { site, merging } = await withMergingExport();
+it('puts a patient whom an import merges into one set of every dataset', async () => {
+  const { site, merging, marksOfSecond, train, test } = await withMergingExport();
   await site.importAgain(merging);
+  const after = await marksOfSecond();
+  expect(after[test]).toMatchObject({ part: 'train', person: after[train]?.person });
+  await site.train('permitted', 'second');
+});
+
+it('refuses to train on a patient whose merge has not been applied, until a file is added', async () => {
+  const { site, merging, train, test } = await withMergingExport();
+  await commitChange(site.data, { dataset: 'notes', merges: [[`p${train}`, `p${test}`]] }, { nowMs: Date.now });
   await expect(site.train('refused', 'second')).rejects.toThrow('two IDs that have been merged');
   await site.add(merging);
   await site.train('permitted', 'second');

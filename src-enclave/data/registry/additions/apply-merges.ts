@@ -1,6 +1,6 @@
 // Carries merges of patients to all datasets that they reach. Each gets a new version, in which a merged patient has one ID and one set.
 
-import type { HospitalData } from '../hospital-data.ts';
+import type { Stores } from '../stores.ts';
 import { isUsable } from '../questions/other-questions.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
 import { changeMark, tableVersions } from '../versions/earlier-imports.ts';
@@ -10,7 +10,7 @@ import { completeEdit } from './table-edit.ts';
 import { removedRowsOf } from './table-lineage.ts';
 
 /** Skips the datasets that are damaged or whose permission has ended. @throws Failure not-permitted, disk-full. */
-export async function applyMerges(data: HospitalData, atMs: number): Promise<void> {
+export async function applyMerges(data: Stores, atMs: number): Promise<void> {
   for (const dataset of data.datasets.names()) {
     const [card] = tableVersions(data, dataset);
     if (!card || !(await hasUnappliedMerges(data, card)) || !isUsable(data, dataset, atMs)) continue;

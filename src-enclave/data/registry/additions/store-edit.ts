@@ -15,7 +15,7 @@ import { RowGate } from '../consent/row-gate.ts';
 import { releaseValues, withholdValues } from '../consent/withheld-values.ts';
 import { changeMark } from '../versions/earlier-imports.ts';
 import type { Change } from '../history/changes.ts';
-import type { HospitalData } from '../hospital-data.ts';
+import type { Stores } from '../stores.ts';
 import { cardToReview } from '../label-list.ts';
 import { keepLabels, registerVersion } from '../labelled-versions.ts';
 import { copyDescription } from '../labelling-descriptions.ts';
@@ -54,18 +54,14 @@ export const needsVersion = ({ changed, appended, returning }: TableEdit & Pick<
   changed.length + appended.length + returning.length > 0;
 
 /** @throws Failure not-permitted. */
-export function expectUnchanged(
-  data: HospitalData,
-  { card, mark }: Pick<EditPlan, 'card' | 'mark'>,
-  atMs: number,
-): void {
+export function expectUnchanged(data: Stores, { card, mark }: Pick<EditPlan, 'card' | 'mark'>, atMs: number): void {
   cardToReview(data, card.dataset, atMs);
   if (changeMark(data, card.dataset) !== mark)
     throw failureFor('not-permitted', 'datasetChanged', { title: card.title });
 }
 
 /** Keeps what the changed rows had, and deletes the predictions for texts that have changed. */
-function keepHistory({ vault }: HospitalData, { card, changed }: EditPlan, { fileName, atMs }: Occasion): void {
+function keepHistory({ vault }: Stores, { card, changed }: EditPlan, { fileName, atMs }: Occasion): void {
   for (const { before, after } of changed) {
     const hasOtherText = textKey(before) !== textKey(after);
     const values = after.outcome === before.outcome ? null : valuesIn(card, before.outcome, before.first);
@@ -93,7 +89,7 @@ function labelledAfter(newest: DatasetCard, card: DatasetCard, { appended, chang
   };
 }
 
-async function storeVersion(data: HospitalData, plan: EditPlan, occasion: Occasion): Promise<void> {
+async function storeVersion(data: Stores, plan: EditPlan, occasion: Occasion): Promise<void> {
   const { vault, datasets } = data;
   const { card: source, appended, changed } = plan;
   const { action, role, fileName, atMs } = occasion;
@@ -148,7 +144,7 @@ async function storeVersion(data: HospitalData, plan: EditPlan, occasion: Occasi
  * Changes the register first, so that no letter stays in use after an interruption. Returns the certificate, if rows have left.
  * @throws Failure not-permitted if the dataset has changed since the plan; disk-full.
  */
-export async function storeEdit(data: HospitalData, plan: EditPlan, occasion: Occasion) {
+export async function storeEdit(data: Stores, plan: EditPlan, occasion: Occasion) {
   const { card, request, lasting } = plan;
   const { atMs } = occasion;
   const check = (): void => expectUnchanged(data, plan, atMs);

@@ -3,10 +3,10 @@
 import { Failure } from '../../../common/base/failure.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import { lineageOf } from '../additions/table-lineage.ts';
-import type { HospitalData } from '../hospital-data.ts';
+import type { Stores } from '../stores.ts';
 import { cardToReview } from '../label-list.ts';
 
-type Registry = Pick<HospitalData, 'datasets'>;
+type Registry = Pick<Stores, 'datasets'>;
 
 /** Returns the first version of the import that brought a dataset's letters. */
 export function originOf(registry: Registry, card: DatasetCard): Pick<DatasetCard, 'dataset' | 'version'> {
@@ -29,7 +29,7 @@ export function otherQuestions(registry: Registry, dataset: string): DatasetCard
 }
 
 /** False if the dataset is damaged or its permission has ended. */
-export function isUsable(data: HospitalData, dataset: string, atMs: number): boolean {
+export function isUsable(data: Stores, dataset: string, atMs: number): boolean {
   try {
     cardToReview(data, dataset, atMs);
     return true;
