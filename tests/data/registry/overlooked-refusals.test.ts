@@ -6,8 +6,8 @@ import { expect, it } from 'vitest';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { csvFields, changingSite } from '../../support/changing-site.ts';
-import { fhirConsent } from '../../support/fhir-consents.ts';
-import { fhirFields, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
+import { broadConsent, broadPolicy, fhirConsent } from '../../support/fhir-consents.ts';
+import { fhirFields, fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
 import { formattedWorkbook } from '../../support/formatted-workbook.ts';
 import { letter, letterFile, letters, type Letter } from '../../support/growing-dataset.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -167,6 +167,30 @@ it('stops at a deleted Consent unless its patient is known or left out anyway', 
   await expect(loadPlain(jsonLinesFile(exported), fhirFlags)).rejects.toThrow('without showing whose');
   const plain = await loadPlain(jsonLinesFile([...exported, ...permits.slice(1)]), fhirFlags);
   expect(plain.leftOut).toMatchObject({ refused: 1 });
+});
+
+const collectedIn = (at: number, start: string, end: string) =>
+  fhirConsent(at, broadConsent(broadPolicy('permit', 6, { start, end }), broadPolicy('permit', 8)));
+
+it('stops at a narrower data period unless the export has the patient’s stored letters', async () => {
+  const dated = Array.from({ length: 20 }, (_, at) => fhirLetter(at, { date: '2022-05-01' }));
+  const consents = dated.map((_, at) => collectedIn(at, '2020', '2098'));
+  const site = await changingSite(jsonLinesFile([...dated, ...consents]), { ...fhirFields, ...accepted });
+  await site.add(jsonLinesFile([collectedIn(0, '2019', '2090'), collectedIn(30, '2023', '2024')]));
+  const narrower = [collectedIn(1, '2023', '2098'), collectedIn(2, '2021', '2022')];
+  await expect(site.add(jsonLinesFile(narrower))).rejects.toThrow('narrower period: 2.');
+  await expect(site.add(jsonLinesFile([...narrower, ...dated.slice(0, 2)]))).rejects.toThrow('narrower period: 1.');
+  await site.add(jsonLinesFile([...narrower, ...dated.slice(0, 3)]));
+  expect(await site.versionsWith(letter(1)['note'])).toEqual([]);
+  expect(await site.rows()).toHaveLength(19);
+  await site.add(jsonLinesFile([collectedIn(3, '2023', '2098')]), { consent: { confirmsDoubts: true } });
+  await site.add(jsonLinesFile(dated));
+  expect(await site.rows()).toHaveLength(18);
+});
+
+it('stops at the first data period of a patient whose letters are stored', async () => {
+  const site = await changingSite(jsonLinesFile(fhirLetters(20)), fhirFields);
+  await expect(site.add(jsonLinesFile([collectedIn(1, '2023', '2098')]))).rejects.toThrow('narrower period: 1.');
 });
 
 it('stops at a conditional delete', async () => {

@@ -113,6 +113,8 @@ export const consentReading = {
       'Ausgeblendete Zeilen ohne Patienten-ID, in denen eine Ablehnung stehen kann: {{lines}}. Blenden Sie diese Zeilen in der Arbeitsmappe ein, damit Cloister die betroffenen Texte findet.',
     'deleted-consents':
       'FHIR-Consent-Ressourcen, die der Export löscht, ohne ihren Patienten zu nennen: {{resources}}. Die Texte dieser Patienten würden weiter verwendet. Exportieren Sie diese Ressourcen mit dem Status inactive, oder erfassen Sie zuerst den Widerruf der Patienten.',
+    'narrowed-period':
+      'Gespeicherte Texte, die in diesem Export fehlen und für die die Einwilligung nun einen engeren Zeitraum nennt: {{rows}}. Cloister speichert ihr Datum nicht, daher würden alle weiter verwendet. Exportieren Sie alle Texte dieser Patienten zusammen mit ihren Consent-Ressourcen.',
     'conditional-deletes':
       'FHIR-Löschungen ohne Ressourcen-ID, etwa bedingte Löschungen: {{requests}}. Die gemeinten Texte und Einwilligungen würden weiter verwendet. Exportieren Sie diese Ressourcen mit dem Status entered-in-error, einen widerrufenen Consent mit dem Status inactive.',
     unattributed:

@@ -103,6 +103,8 @@ export const consentReading = {
       'Hidden rows that have no patient ID and may hold a refusal: {{lines}}. Show these rows in the workbook, so that Cloister can find the letters that they concern.',
     'deleted-consents':
       'FHIR Consent resources that the export deletes without showing whose they were: {{resources}}. Their patients’ letters would stay in use. Export these resources with the status inactive, or withdraw the patients first.',
+    'narrowed-period':
+      'Stored letters that are not in this export, and whose patient’s consent now covers a narrower period: {{rows}}. Cloister does not store their dates, so they would all stay in use. Export all letters of these patients together with their Consent resources.',
     'conditional-deletes':
       'FHIR deletions that name no resource ID, such as conditional deletes: {{requests}}. The letters and consents that they mean would stay in use. Export these resources with the status entered-in-error, or a revoked Consent as inactive.',
     'conditional-deletes_terminal':

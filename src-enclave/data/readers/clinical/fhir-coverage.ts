@@ -23,6 +23,22 @@ const withEarlier = (span: TimeSpan): readonly TimeSpan[] =>
     : [{ fromMs: always.fromMs, toMs: Math.min(span.fromMs - 1, span.toMs) }, span];
 
 /**
+ * True if a letter that the earlier periods covered may lie outside the later ones. No stored letter is from the future.
+ * @param earlier Undefined if the letters of any date were covered.
+ */
+export function isNarrowed(
+  earlier: readonly TimeSpan[] | undefined,
+  later: readonly TimeSpan[],
+  nowMs: number,
+): boolean {
+  if (earlier === undefined) return true;
+  const sorted = later.toSorted((a, b) => a.fromMs - b.fromMs);
+  const firstGapFrom = (startMs: number): number =>
+    sorted.reduce((atMs, { fromMs, toMs }) => (fromMs <= atMs ? Math.max(atMs, toMs + 1) : atMs), startMs);
+  return earlier.some(({ fromMs, toMs }) => firstGapFrom(fromMs) <= Math.min(toMs, nowMs));
+}
+
+/**
  * Unites the periods of a patient's resources. A denial narrows those that were signed before it.
  * @param earlier The periods of earlier exports, which apply if these resources name none.
  * @returns Null if the letters of any date are covered.

@@ -3,6 +3,7 @@
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { type AdditionSummary, isFromFolder } from '../../../common/schemas/datasets/additions.ts';
+import { permitsUse } from '../../../common/schemas/datasets/patient-consent.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
 import { hasFields, hasLabelSets, hasOffsets } from '../../../common/schemas/tasks/index.ts';
 import { defaultMasked } from '../../identifiers/default-redaction.ts';
@@ -90,8 +91,12 @@ async function planForQuestion(
 
   const sets = setMemory(read);
   const strangers = new ReturningLetters(read, data.datasets.consent.gateOf(dataset));
+  const narrowed = new Set(consent.narrowed.flatMap((person) => [person, patients.keyOf({ person })]));
+  const ofNarrowed: (RowPatient & { readonly row: number })[] = [];
   const matched = await matchAddition(context, read, (stored) => {
     sets.keep(stored);
+    if (narrowed.size > 0 && narrowed.has(patients.keyOf(stored)))
+      ofNarrowed.push({ row: stored.row, person: stored.person, stored: stored.stored });
     if (stored.erased || !removed.has(stored.row)) strangers.addStored(stored);
   });
   const { current, barred, retracted, moved, merges, removals, ...sorted } = await sortAddition(
@@ -145,6 +150,9 @@ async function planForQuestion(
     : [];
 
   const barredRows = [...barred.values()].flat().length;
+  // A stored letter has no date, so only a file that brings it again can show whether it is within a data period.
+  const settled = new Set([...removed, ...retracted, ...Array.from(current.values(), (stored) => stored?.row)]);
+  const unchecked = ofNarrowed.filter((one) => !settled.has(one.row) && permitsUse(statusOf(one)));
   const hasValues = columns.absentColumns.length === 0 && card.columns.some(({ use }) => use === 'answer');
   const summary: AdditionSummary = {
     ...columns,
@@ -189,6 +197,7 @@ async function planForQuestion(
     consent: consent.findingsFor(
       incoming.map(({ row }) => row),
       barredRows,
+      unchecked.length,
     ),
     consentColumns: consent.columns,
     notes: [...reading.notes, ...consent.notes, ...unresolvedNotes(revisions)],

@@ -68,6 +68,7 @@ export async function additionConsent(
     request: confirmed.request,
     notes: plan.notes,
     toKeep: plan.toKeep,
+    narrowed: scan.narrowed,
     notConsent,
     columns: consentCandidates(
       file.columns.map((name) => ({ name })),
@@ -85,15 +86,22 @@ export async function additionConsent(
     /** @param status The patient's status after the whole addition, which may also merge patients. */
     permits: (row: FileRow, status: ConsentStatus): boolean =>
       row.person === null ? permitsUse(status) && !leavesOut(row) : permitsUse(statusUnder(confirmed.reading, status)),
-    /** Completes the findings, given the rows that would be used and the number of stored rows that are barred. */
-    findingsFor(used: readonly FileRow[], barredRows: number): ConsentFindings | undefined {
+    /**
+     * Completes the findings, given the rows that would be used and the number of stored rows that are barred.
+     * @param uncheckedRows The number of stored rows that stay in use although they may be outside a narrowed data period.
+     */
+    findingsFor(used: readonly FileRow[], barredRows: number, uncheckedRows = 0): ConsentFindings | undefined {
       if (findings === undefined) return undefined;
       const [objector] = used.flatMap((row) => plan.objectorTo(row.sourceRow - 1, patientIn(row)) ?? []);
       const isMost = doubtAbout(card.dataset, barredRows, rowsOf(card)).length > 0;
       return {
         ...(objector === undefined ? findings : withObjection(findings, objector)),
         stored: { ...findings.stored, rows: findings.stored.rows + barredRows },
-        doubts: isMost ? [...findings.doubts, { kind: 'removes-most-rows', rows: barredRows }] : findings.doubts,
+        doubts: [
+          ...findings.doubts,
+          ...(isMost ? [{ kind: 'removes-most-rows', rows: barredRows } as const] : []),
+          ...(uncheckedRows > 0 ? [{ kind: 'narrowed-period', rows: uncheckedRows } as const] : []),
+        ],
       };
     },
   };

@@ -12,7 +12,7 @@ import { defaultMasked } from '../../identifiers/default-redaction.ts';
 import { patientOf, readOptionsOf } from '../../import/read-source.ts';
 import { type TimeSpan, isWithin } from '../../readers/consent/consent-decisions.ts';
 import { ConsentWatch } from '../../readers/consent/consent-watch.ts';
-import { coveredPeriods } from '../../readers/clinical/fhir-coverage.ts';
+import { coveredPeriods, isNarrowed } from '../../readers/clinical/fhir-coverage.ts';
 import { readRecords } from '../../readers/read-records.ts';
 import type { ReadControls } from '../../readers/source-types.ts';
 import { noRevisions, revisionObserver } from '../additions/export-revisions.ts';
@@ -42,6 +42,8 @@ export type ConsentScan = {
   readonly outsidePeriod: ReadonlySet<number>;
   /** The earlier periods, updated with those of this file. */
   readonly periods: DataPeriods;
+  /** The keyed hashes of the patients whose periods this file narrows. */
+  readonly narrowed: readonly string[];
   readonly merges: readonly (readonly [string, string])[];
   readonly identifiers: readonly FileIdentifier[];
   readonly unreadableRows: number;
@@ -143,6 +145,7 @@ export async function scanConsent(
     const fields = { ...file.fields, ...watch.lateColumns.reduce<ConsentAnswer>(withColumn, file.fields) };
     return await scanConsent(vault, { ...file, fields }, earlier, nowMs, controls);
   }
+  periods ??= updatedPeriods(earlier, watch, hashOf);
   return {
     watch,
     patients,
@@ -152,6 +155,7 @@ export async function scanConsent(
     merges: found.links,
     identifiers: [...identifiers.values()],
     unreadableRows,
-    periods: periods ?? updatedPeriods(earlier, watch, hashOf),
+    periods,
+    narrowed: Object.entries(periods).flatMap(([hash, own]) => (isNarrowed(earlier[hash], own, nowMs) ? hash : [])),
   };
 }
