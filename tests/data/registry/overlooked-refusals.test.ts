@@ -153,6 +153,17 @@ it('stops an import and an addition at another sheet only if it may record decis
   expect(await site.add(path, { notConsent: ['sheet:Patients'] })).toMatchObject({ added: 0 });
 });
 
+it('stops at another sheet of a folder’s table', async () => {
+  const folder = join(temporaryFolder(), 'letters');
+  const rows = letters(0, 30).map(({ note = '', patient = '', ward = '' }, at) => {
+    write(folder, `${at}.txt`, note);
+    return [`${at}.txt`, patient, ward];
+  });
+  write(folder, 'table.xlsx', workbook({ Letters: [['file', 'patient', 'ward'], ...rows], 'Opt-outs': [['P001']] }));
+  await expect(loadPlain(folder, { text: 'text' })).rejects.toThrow('The sheet “Opt-outs” is not read');
+  expect((await loadPlain(folder, { text: 'text', notConsent: 'sheet:Opt-outs' })).leftOut).toBeUndefined();
+});
+
 const deletion = (url: string) => ({ resourceType: 'Bundle', entry: [{ request: { method: 'DELETE', url } }] });
 const permits = Array.from({ length: 20 }, (_, at) => fhirConsent(at, { id: `c${at}`, provision: { type: 'permit' } }));
 const fhirFlags = { text: 'text', label: 'category' };
