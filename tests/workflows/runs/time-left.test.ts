@@ -49,6 +49,21 @@ describe('the time that a run has left', () => {
     expect(left.ends?.latestMs).toBeGreaterThan(300_000);
   });
 
+  it('is steady if slow steps differ in length', () => {
+    const left = new TimeLeft(false);
+    const stepSeconds: number[] = [];
+    let nowMs = 0;
+    for (const event of trainEvents()) {
+      if (event.kind === 'step') nowMs += event.step % 2 === 0 ? 10_000 : 50_000;
+      left.apply(event, nowMs);
+      if (event.kind === 'step' && event.step > 8 && event.step < event.steps)
+        stepSeconds.push((left.secondsInStage ?? 0) / (event.steps - event.step));
+    }
+    expect(Math.min(...stepSeconds)).toBeGreaterThan(27);
+    expect(Math.max(...stepSeconds)).toBeLessThan(33);
+    expect(stepSeconds.length).toBeGreaterThan(2);
+  });
+
   it('does not count a pause as working time', () => {
     const [started, ...steps] = trainEvents().filter(({ kind }) => kind !== 'evaluation');
     const left = new TimeLeft(false);

@@ -1,5 +1,5 @@
-// Estimates a run's remaining time from the work left in its plan and its speed over roughly the last half minute. Times are those at which
-// the events were received.
+// Estimates a run's remaining time from the work left in its plan and its recent speed. Times are those at which the events were
+// received.
 
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-plan.ts';
@@ -12,6 +12,8 @@ type Place = { readonly stage: Stage; readonly share: number };
 
 /** The time constant with which older speed measurements decay. */
 const memorySeconds = 30;
+/** The same in measurements, if that is longer. A large model's step can take half a minute, and varies with the length of its texts. */
+const memoryMeasurements = 20;
 /** The minimum time to measure. A shorter measurement reflects start-up compilation more than the actual speed. */
 const minMeasuredSeconds = 2;
 
@@ -103,7 +105,8 @@ export class TimeLeft {
     if (last?.stage !== place.stage || place.share < last.share || place.share === 0) return;
     const seconds = (nowMs - last.atMs) / 1000;
     // Cross-validation folds get a fresh speed measurement, because they are fast if only the head is fitted.
-    const kept = place.stage === 'folds' && last.share === 0 ? 0 : Math.exp(-seconds / memorySeconds);
+    const decay = Math.min(seconds / memorySeconds, 1 / memoryMeasurements);
+    const kept = place.stage === 'folds' && last.share === 0 ? 0 : Math.exp(-decay);
     const rows = (place.share - last.share) * this.#planned.work[place.stage].most;
     this.#pace = { rows: kept * this.#pace.rows + rows, seconds: kept * this.#pace.seconds + seconds };
   }
