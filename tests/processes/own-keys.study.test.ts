@@ -5,6 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { systemClock } from '../../src-enclave/common/base/clock.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { describeHospitalEvent } from '../../src-enclave/programs/cli/study/join-command.ts';
+import { CutFolder } from '../../src-enclave/programs/hospital/cut-folder.ts';
 import { membersCode } from '../../src-enclave/common/schemas/study/key-code.ts';
 import { keyMessageIn } from '../../src-enclave/common/wire/key-messages.ts';
 import { OwnKeys } from '../../src-enclave/security/secagg/own-keys.ts';
@@ -126,4 +127,25 @@ it('a study finishes without a hospital that stays away, which can still fetch t
     folder: expect.any(String) as unknown,
     participation: expect.objectContaining({ hospitals: 3, ownRounds: [] }) as unknown,
   });
+});
+
+it('a late hospital of a split study gets the secret while the others compute their hidden states', async () => {
+  let finishComputing = (): void => undefined;
+  const computed = new Promise<void>((resolve) => {
+    finishComputing = resolve;
+  });
+  const open = CutFolder.open.bind(CutFolder);
+  const computing = vi.spyOn(CutFolder, 'open').mockImplementation(async (...given) => {
+    await computed;
+    return await open(...given);
+  });
+  onTestFinished(() => computing.mockRestore());
+  const study = await withOthers('--cut 1 --rounds 1 --learning-rate 0.01 --results pooled');
+  onTestFinished(() => finishComputing());
+  await expect.poll(() => computing.mock.calls).toHaveLength(2);
+  const late = study.join('ash');
+  await expect.poll(() => computing.mock.calls).toHaveLength(3);
+  finishComputing();
+  const [, { events }] = await late;
+  expect(events.findLast(({ kind }) => kind === 'count')).toMatchObject({ count: { state: 'done' } });
 });

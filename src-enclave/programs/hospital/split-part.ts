@@ -52,6 +52,10 @@ export async function* takeSplitPart(
   signal?: AbortSignal,
 ): AsyncGenerator<ParticipantEvent<SplitEvent>, NamedTensors | null, void> {
   const { hospital, transport, termsHash, rounds, examples, prepare } = options;
+  // The transport passes the hospitals' secret on to a late hospital only while it is receiving (key-exchange.ts), and computing hidden
+  // states may take hours. A failure is thrown afterwards, so that a lost connection does not interrupt the computation.
+  const first = transport.receive(signal);
+  first.catch(() => {});
   const preparing = prepare();
   let prepared = await preparing.next();
   for (; prepared.done !== true; prepared = await preparing.next()) yield tell(prepared.value);
@@ -60,8 +64,8 @@ export async function* takeSplitPart(
   const key = Buffer.from(options.key).toString('base64');
   await transport.send(encodeSplitMessage({ kind: 'offer', planHash: termsHash, key, parts: [...parts] }));
   let begun = 0;
-  for (;;) {
-    const { message, tensors } = readSplitMessage(await transport.receive(signal));
+  for (let next = first; ; next = transport.receive(signal)) {
+    const { message, tensors } = readSplitMessage(await next);
     switch (message.kind) {
       case 'want': {
         const sizes = await folder.sizes();
