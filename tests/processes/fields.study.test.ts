@@ -208,3 +208,27 @@ it(
     });
   },
 );
+
+it('gives two hospitals a members’ code to fit or validate a linear extractor, because they send no updates', async () => {
+  const { folder, write, read } = setUp();
+  const hospitals = Object.fromEntries(
+    ['ash', 'birch'].map((name, at) => {
+      const split = { train: range(20 * at, 20 * at + 20), val: [], test: range(60 + 10 * at, 70 + 10 * at) };
+      write(`${name}.json`, JSON.stringify(split));
+      const rows = `--data ${join(folder, 'letters.jsonl')} --text text --split ${join(folder, `${name}.json`)}`;
+      return [name, wordsOf(`${rows} --threads 1`)] as const;
+    }),
+  );
+  const fitted = await runStudyHere({ folder, study: wordsOf('--task fields --schema dictionary.csv'), hospitals });
+  const disclosures = disclosuresOf(termsSchema.parse(JSON.parse(read('study/study.json'))), { hasNoise: false });
+  const unmasked = disclosures.filter(({ protection }) => protection !== 'secure-sum');
+  expect(unmasked.map(({ kind }) => kind).toSorted()).toEqual(['presence', 'row-count']);
+
+  const study = ['--validate', join(folder, fitted.saved[0] ?? '')];
+  const validated = await runStudyHere({ folder: temporaryFolder(), study, hospitals });
+  expect(validated.view.counts?.[0]?.pooled?.model).toMatchObject({ examples: 60 });
+  for (const { events } of [fitted, validated])
+    expect(events.get('ash')?.findLast(({ kind }) => kind === 'members')).toMatchObject({
+      members: [{ hospital: 'ash' }, { hospital: 'birch' }],
+    });
+});

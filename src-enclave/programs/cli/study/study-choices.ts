@@ -44,6 +44,7 @@ import { readRunPlan } from '../../../workflows/runs/folder/read-plan.ts';
 import { chosenOptions } from '../../../workflows/runs/plan/chosen-options.ts';
 import { identifierOf, nameProblem, namesInTerms } from '../../../common/schemas/study/real-names.ts';
 import { readForm, type FormChoice } from '../../../data/forms/read-form.ts';
+import { linearForm } from '../../../common/options/reading.ts';
 import { isLinearExtractor } from '../../../common/schemas/tasks/fields/options.ts';
 import { hasTwoClasses, hasFields } from '../../../common/schemas/tasks/index.ts';
 import { redactsByDefault } from '../../../common/schemas/study/model-inputs.ts';
@@ -174,6 +175,19 @@ function withTargetSensitivity(recipe: Recipe, { targetSensitivity, validate }: 
   return { ...recipe, targetSensitivity };
 }
 
+/**
+ * True if the study has secure sums that are protected by keys which the hospitals make. Such keys cannot protect an update that is sent
+ * without secure aggregation: the office could free another hospital's place, take it without presenting a key, and subtract its own part.
+ */
+function needsOwnKeys(study: Pick<StudyChoices, 'hospitals' | 'counts' | 'recipe'>): boolean {
+  const { hospitals, counts, recipe } = study;
+  if (isSecure(recipe.federation?.aggregation ?? 'fedavg')) return true;
+  const hasLinearExtractor = linearForm(recipe) !== undefined;
+  const sendsUpdates = recipe.split === undefined && counts?.given === undefined && !hasLinearExtractor;
+  const poolsCounts = countTopics.some((topic) => namedFor(study, topic).length > 1);
+  return !sendsUpdates && (poolsCounts || (hasLinearExtractor && hospitals.length > 1));
+}
+
 type PlannedStudy = {
   /** The run that the study is based on, or null. */
   readonly like: LikeRun | null;
@@ -279,11 +293,6 @@ export async function planStudy(
   const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
   const isTimed = cut === null && (together === 'steps' || !('flower' in study));
   const measured = deadline === null && isTimed && { deadlineFactor };
-  // If the hospitals make their own keys, the office cannot pose as some of them to read another's part of a secure sum. That protects a
-  // study with secure aggregation, and the pooled counts of a split study. In any other study, such an office could still read a hospital's
-  // model update, so the office issues the keys.
-  const poolsSplitCounts = cut !== null && countTopics.some((topic) => namedFor(study, topic).length > 1);
-  const keys = (isSecure(recipe.federation?.aggregation ?? 'fedavg') || poolsSplitCounts) && { ownKeys: true as const };
   return {
     choices: {
       ...study,
@@ -291,7 +300,7 @@ export async function planStudy(
       deadlineSeconds,
       ...start,
       ...measured,
-      ...keys,
+      ...(needsOwnKeys({ ...study, recipe }) && { ownKeys: true as const }),
       ...(!('flower' in study) && { consortium: {} }),
     },
     proposal,
