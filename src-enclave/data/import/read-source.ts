@@ -14,9 +14,10 @@ import {
   type Finding,
   type IdentifierClass,
 } from '../identifiers/identifier-class.ts';
+import type { LanguageSample } from '../identifiers/language-sample.ts';
 import { RecordIdCheck } from '../identifiers/record-id-check.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
-import { type UnredactableTexts, unredactableTexts } from '../identifiers/unredactable-texts.ts';
+import { unredactableTexts } from '../identifiers/unredactable-texts.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { responseColumn } from '../readers/tables/chat-marks.ts';
 import { ownDetector } from '../identifiers/detectors/own-values.ts';
@@ -123,7 +124,7 @@ export async function readSource(options: ReadSourceOptions): Promise<ReadingFac
   try {
     const facts = await readInto(lines, options).catch(async (error: unknown) => {
       if (!(error instanceof OpenValues)) throw error;
-      return { ...(await new ReadingTally(false).facts(null, [])), labelValues: [...error.questions] };
+      return { ...(await new ReadingTally(false).facts(null, [], null)), labelValues: [...error.questions] };
     });
     await lines.finish();
     return facts;
@@ -284,7 +285,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     await lines.add(JSON.stringify(staged));
   }
   return {
-    ...(await tally.facts(summary, [...notes, ...outcomes.notes, ...unredactable.notes()], unredactable)),
+    ...(await tally.facts(summary, [...notes, ...outcomes.notes, ...unredactable.notes()], unredactable.languages)),
     ...(idCheck && { recordIds: idCheck.result() }),
     ...(labelValues.length > 0 && { labelValues }),
     ...(form && { form: form.form }),
@@ -370,7 +371,7 @@ class ReadingTally {
   async facts(
     summary: ReadSummary | null,
     notes: readonly DataNote[],
-    { languages }: UnredactableTexts,
+    languages: LanguageSample | null,
   ): Promise<ReadingFacts> {
     return {
       readers: readersVersion,
@@ -390,7 +391,7 @@ class ReadingTally {
       })),
       detectors: Object.fromEntries(this.#detectors),
       textsWithFindings: this.#textsWithFindings,
-      languages: await languages.shares(),
+      languages: (await languages?.shares()) ?? [],
       labels:
         this.#labels === null
           ? null
