@@ -125,7 +125,7 @@ function createRate(nowMs: () => number): (transfer: Transfer) => string {
     if (current !== phase) [phase, firstBytes, firstMs] = [current, doneBytes, nowMs()];
     const seconds = (nowMs() - firstMs) / 1000;
     const rate = seconds > 0 ? (doneBytes - firstBytes) / seconds : 0;
-    const parts = [`${format(doneBytes)} of ${format(totalBytes)}`];
+    const parts = [`${unit === 'rows' ? formatCount(doneBytes) : formatBytes(doneBytes)} of ${format(totalBytes)}`];
     const left = secondsLeft === undefined ? (totalBytes - doneBytes) / rate : secondsLeft;
     // A slower rate would be rounded to zero.
     if (rate >= 1 && left !== null) parts.push(`${format(rate)}/s`);
