@@ -23,6 +23,16 @@ export type Prompter = {
 export const inputProblem = (text: string, given?: string, check?: Check): string | null =>
   given === undefined && text.trim() === '' ? 'This answer is required.' : (check?.(text) ?? null);
 
+/** Wraps a prompter and keeps the last secret that was typed, so that a later step need not ask for it again. */
+export function rememberingSecret(asking: Prompter | null) {
+  let typed: string | undefined;
+  const prompter = asking && {
+    ...asking,
+    secret: async (message: string) => (typed = await asking.secret(message)),
+  };
+  return { prompter, typedSecret: (): string | undefined => typed };
+}
+
 /** Returns null if the session is not interactive: there is no terminal, or the output is JSON. */
 export function terminalPrompter({ isJson, context }: Invocation): Prompter | null {
   if (isJson || context.stdout.isTTY !== true || !process.stdin.isTTY) return null;

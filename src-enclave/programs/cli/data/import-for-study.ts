@@ -22,7 +22,7 @@ import { vaultStatus } from '../../../security/storage/vault.ts';
 import { minPassphraseLength } from '../../../security/storage/wrapped-key.ts';
 import type { GivenFlags, Invocation } from '../invocation.ts';
 import { passphraseOf, withHospital } from '../open-hospital.ts';
-import type { Prompter } from '../prompter.ts';
+import { type Prompter, rememberingSecret } from '../prompter.ts';
 import { optionalText, requiredText } from '../read-flags.ts';
 import { readingFlagNames } from '../study/join-import-flags.ts';
 import { namedProject, studyToJoin } from '../study/join-records.ts';
@@ -167,16 +167,12 @@ export async function importForStudy(
   prompter: Prompter | null,
 ): Promise<ImportedForStudy> {
   if (prompter === null) await expectStoreCreatable(checked, asked);
-  let typedPassphrase: string | undefined;
-  const remembering = prompter && {
-    ...prompter,
-    secret: async (message: string) => (typedPassphrase = await prompter.secret(message)),
-  };
+  const { prompter: remembering, typedSecret } = rememberingSecret(prompter);
   const dataset = await withHospital(asked, { mayCreate: true, prompter: remembering }, async (data) => {
     // Any path can be typed at a prompt.
     const reads = prompter === null ? [] : ['/'];
     await asked.context.confine?.({ named: asked.given, reads, own: runFolders(data.datasets) });
     return await importOnce(data, checked, asked, prompter);
   });
-  return { dataset, typedPassphrase };
+  return { dataset, typedPassphrase: typedSecret() };
 }

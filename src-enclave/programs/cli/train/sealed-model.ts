@@ -2,7 +2,7 @@
 
 import { isSealedAdapter } from '../../../ml/model/adapters/sealed-adapter.ts';
 import type { Invocation } from '../invocation.ts';
-import { terminalPrompter } from '../prompter.ts';
+import { rememberingSecret, terminalPrompter } from '../prompter.ts';
 
 /**
  * @param work Gets the invocation without `--passphrase-file`. Its context has the passphrase if the user has typed it.
@@ -14,19 +14,13 @@ export async function withModelKey<Result>(
   terminal = terminalPrompter(asked),
 ): Promise<Result> {
   const { passphraseFile: _passphraseFile, ...given } = asked.given;
-  let { context } = asked;
-  const prompter = terminal && {
-    ...terminal,
-    secret: async (message: string) => {
-      const typedPassphrase = await terminal.secret(message);
-      context = { ...context, typedPassphrase };
-      return typedPassphrase;
-    },
-  };
+  const { prompter, typedSecret } = rememberingSecret(terminal);
   const vault = namesSealedModel(asked)
     ? await (await import('../open-hospital.ts')).openStored(asked, { allowsSharedAccess: true, prompter })
     : null;
   try {
+    const typedPassphrase = typedSecret();
+    const context = typedPassphrase === undefined ? asked.context : { ...asked.context, typedPassphrase };
     return await work({ ...asked, given, context });
   } finally {
     vault?.close();
