@@ -109,6 +109,8 @@ type TuningPolicy = {
   readonly sharesPrefix?: true;
   /** True if the learning rates are lowered when the training loss shows a divergence, in every mode with a single optimiser. */
   readonly detectsDivergence?: true;
+  /** True if a generative model is also trained against corrupted versions of its reference summaries. */
+  readonly corruptsSummaries?: true;
   /** The defaults of entity recognition, where they differ from the task's own. */
   readonly entityDefaults?: Partial<TaskDefaults>;
 };
@@ -120,7 +122,7 @@ const withoutLinearStage: TuningPolicy = { treatsModesAlike: true, skipsSingleSt
 const policies = {
   3: ofClassifiers,
   5: { ...withoutLinearStage, entityDefaults: { prefixRate: 0.1, slowLearnerFactor: undefined } },
-  6: { ...withoutLinearStage, detectsDivergence: true },
+  6: { ...withoutLinearStage, detectsDivergence: true, corruptsSummaries: true },
 } as const satisfies Record<number, TuningPolicy>;
 
 export const currentTuningPolicy = 6;

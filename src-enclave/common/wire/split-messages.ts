@@ -39,6 +39,8 @@ export const cutTextSchema = z
       .array(z.tuple([z.int().positive(), z.int().positive()]).readonly())
       .min(1)
       .optional(),
+    /** For a summary: positions in the response, each followed by the tokens that would make it false there. */
+    corruptions: z.array(z.tuple([z.int().positive()], z.int().nonnegative()).readonly()).optional(),
     /** The label indices, for a multi-label task. */
     labels: z.array(z.int().nonnegative()).max(maxLabels).optional(),
     /** For entity recognition: the tag of each token, −1 if it has none, or −2 if it separates two list items or paragraphs. */

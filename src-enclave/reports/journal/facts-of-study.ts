@@ -27,6 +27,8 @@ import {
   resultOfOffice,
   type ResultModel,
 } from '../../common/schemas/results/result-model.ts';
+import { policyOf } from '../../common/options/tuning-policy.ts';
+import { responds } from '../../common/schemas/tasks/index.ts';
 import { averagedModels } from '../../migrations/recipe.ts';
 import { wasDecodedByHospital } from '../../migrations/study-results.ts';
 
@@ -57,6 +59,7 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
     adapter: adapterSentence(recipe),
     describedLabels: recipe.describedLabels,
     keywords: recipe.keywords,
+    corruptsSummaries: policyOf(recipe).corruptsSummaries === true && responds(recipe.task),
     averagesModels: averagedModels(recipe, result.linear ?? undefined),
     targetSensitivity: recipe.targetSensitivity,
     isLora: recipe.adapter === 'lora',

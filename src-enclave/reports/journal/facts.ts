@@ -72,6 +72,8 @@ export type Training = ResultModel & {
   readonly from: string | null;
   /** True if the recipe averages a fine-tuned model with the linear stage. */
   readonly averagesModels: boolean;
+  /** True if any summaries were also trained against corrupted versions. */
+  readonly corruptsSummaries: boolean;
   readonly targetSensitivity?: number | undefined;
   /** How a simulation divided the rows among its hospitals. */
   readonly partition?: string | undefined;

@@ -155,6 +155,7 @@ function trainingSentences(
           isRevised && isReadWhole(reading) && methods.keyPassages,
           isRevised && linear.words && methods.combined,
           isRevised && linear.words && training.averagesModels && methods.averaged,
+          training.corruptsSummaries && methods.corrupted,
           plannedSettings(training, wording),
           epochsRun > 0 &&
             methods[linear ? 'epochsRun' : 'epochsInAll']({ epochs: run, count: run === '1' ? 1 : 0, where }),

@@ -8,10 +8,9 @@ import type { Parts } from '../../data/rows/split.ts';
 import type { Example, TaskDataset } from '../../data/rows/task-data.ts';
 import type { ModelConfig } from '../../ml/model/config.ts';
 import type { TextTokenizer } from '../../ml/model/tokenizer/text-tokenizer.ts';
-import { hasOffsets } from '../../common/schemas/tasks/index.ts';
+import { hasOffsets, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { RowStore } from '../../security/storage/row-store.ts';
-import type { Reading } from '../../common/options/reading.ts';
-import type { EncodedText } from '../../ml/training/batching/encode.ts';
+import type { EncodedText, EncodeOptions } from '../../ml/training/batching/encode.ts';
 import { TokenPool } from '../../ml/training/batching/token-pool.ts';
 import { encodeJob } from '../../ml/tasks/encode-job.ts';
 import type { DataControls } from './run-data.ts';
@@ -32,15 +31,15 @@ export async function encodeRows(
   dataset: TaskDataset,
   tokenizer: TextTokenizer,
   config: ModelConfig,
-  reading: Reading,
+  reading: Omit<EncodeOptions, 'task'>,
   { signal, onReading }: DataControls = {},
   onExample?: (part: number, place: number, example: Example) => void,
 ): Promise<Parts<EncodedPart>> {
   const parts = [dataset.examples.train, dataset.examples.validation, dataset.examples.test];
   const pool = new TokenPool(config.vocabSize);
-  // The target of entity recognition has a tag for every token.
-  const tags = hasOffsets(dataset.task) ? (['target'] as const) : [];
-  const store = new RowStore<EncodedText>(['ids', 'typeIds', 'source', 'filled', ...tags]);
+  // These targets grow with the text: they have a tag for every token, or a summary's corruptions.
+  const target = hasOffsets(dataset.task) || isGenerative(dataset.task) ? (['target'] as const) : [];
+  const store = new RowStore<EncodedText>(['ids', 'typeIds', 'source', 'filled', ...target]);
   const encoded = parts.map((part) => ({
     texts: Array.from<EncodedText>({ length: part.length }),
     truncated: 0,

@@ -163,6 +163,8 @@ export const methods = {
   },
   asked:
     'Auf jeden Text folgte die Frage „{{question}}“. Der Klassifikationskopf las den Beginn der Antwort nach zwei Dritteln der Schichten des Modells.',
+  corrupted:
+    'Fasste eine Referenz ihre Eingabe zusammen, so bevorzugte ein dreifach gewichteter kontrastiver Verlust zusätzlich ihre Tokens gegenüber solchen, die eine Zahl, eine Verneinung, einen Verwandten, eine Seite, das Geschlecht oder eine Zeiteinheit ändern würden.',
   system: 'Der vorgegebene System-Prompt lautete „{{prompt}}“.',
   compute: 'Training und Auswertung dauerten {{time}} auf einem Computer ({{machine}}; Threads: {{threads}}).',
   wilson: 'Anteile werden mit 95-%-Score-Intervallen angegeben (Wilson 1927).',

@@ -153,6 +153,8 @@ export const methods = {
   },
   asked:
     'Each text was followed by the question “{{question}}”. The classification head read the start of the response after two thirds of the model’s layers.',
+  corrupted:
+    'Where a reference summarised its input, a contrastive loss with three times the weight also favoured its tokens over those that would change a number, a denial, a relative, a side, the sex or a unit of time.',
   system: 'The default system prompt was “{{prompt}}”.',
   compute: 'Training and evaluation took {{time}} on one computer ({{machine}}; threads: {{threads}}).',
   wilson: 'Proportions are reported with 95% Wilson score intervals (Wilson 1927).',

@@ -2,6 +2,7 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { roundUp } from '../../../common/base/round-up.ts';
+import { collateCorruptions } from './corruption-loss.ts';
 import { padded, type Completion, type Objective, type Targeted, type TargetedText } from './objective.ts';
 
 const labelledStep = 64;
@@ -12,7 +13,7 @@ export const completionStart = ({ target }: Targeted): number => (target.kind ==
 type Learned = TargetedText & { readonly windows?: readonly number[] };
 
 /** Returns the token spans that the loss counts. Token 0 is never counted, because no position precedes it. */
-function spansOf({ ids, target }: Learned): NonNullable<Completion['learned']> {
+export function learnedSpans({ ids, target }: Learned): NonNullable<Completion['learned']> {
   return (target.kind === 'completion' && target.learned) || [[Math.max(1, completionStart({ target })), ids.length]];
 }
 
@@ -22,17 +23,19 @@ const uncounted = ({ target, windows }: Learned): number =>
 
 export const nextToken: Objective = {
   count: (text: Learned) =>
-    spansOf(text).reduce((sum, [start, end]) => sum + Math.max(0, end - start), 0) - uncounted(text),
+    learnedSpans(text).reduce((sum, [start, end]) => sum + Math.max(0, end - start), 0) - uncounted(text),
   collate: (texts, { batch, tokens }) => {
     const [rows, labels]: [number[], number[]] = [[], []];
     for (const [row, text] of texts.entries())
-      for (const [start, end] of spansOf(text))
+      for (const [start, end] of learnedSpans(text))
         for (let position = start; position < end; position++) {
           rows.push(row * tokens + position - 1);
           labels.push(expectDefined(text.ids[position], 'id'));
         }
     const labelled = Math.min(roundUp(Math.max(rows.length, 1), labelledStep), batch * tokens);
-    return { labelled, inputs: { labels: padded(labels, labelled), rows: padded(rows, labelled) } };
+    const corrupted = collateCorruptions(texts, tokens, rows, labelled);
+    const inputs = { labels: padded(labels, labelled), rows: padded(rows, labelled), ...corrupted?.inputs };
+    return { labelled, ...corrupted, inputs };
   },
   numbers: (target) => [
     -1,

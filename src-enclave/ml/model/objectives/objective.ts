@@ -3,12 +3,16 @@
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 
+/** A position in a response, and the tokens that would make the response false there (./corruption-loss.ts). */
+export type Corruption = readonly [position: number, ...wrongIds: number[]];
+
 /** The tokens from `start` onwards are the completion. Only they count towards the loss. */
 export type Completion = {
   readonly kind: 'completion';
   readonly start: number;
   /** For a conversation, the loss counts these spans instead: one [start, end) per response. `start` above is that of the last response. */
   readonly learned?: readonly (readonly [start: number, end: number])[];
+  readonly corruptions?: readonly Corruption[];
 };
 
 export type Target =
@@ -41,7 +45,11 @@ export type Objective = {
   readonly collate: (
     texts: readonly TargetedText[],
     grid: Grid,
-  ) => { readonly labelled: number; readonly inputs: Readonly<Record<string, Float32Array | Int32Array>> };
+  ) => {
+    readonly labelled: number;
+    readonly wrongTokens?: number;
+    readonly inputs: Readonly<Record<string, Float32Array | Int32Array>>;
+  };
   /** Encodes a target as numbers, for the fingerprint of the training data. */
   readonly numbers: (target: Target) => readonly number[];
 };

@@ -2,15 +2,18 @@
 // text.
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { policyOf } from '../../../common/options/tuning-policy.ts';
 import { isEncoder } from '../../model/config.ts';
 import type { TaskKind } from '../task-kind.ts';
+import { withCorruptions } from './corruptions.ts';
 import { encodeAnswer, encodeConversation, encodePlainText } from './encode.ts';
 import { languageModelHead } from './head.ts';
 
 const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
-    if (!isEncoder(config)) return encode(example, tokenizer, config, options);
-    throw failureFor('model-unsupported', 'encoderCannotGenerate');
+    if (isEncoder(config)) throw failureFor('model-unsupported', 'encoderCannotGenerate');
+    const text = encode(example, tokenizer, config, options);
+    return policyOf(options).corruptsSummaries ? withCorruptions(text, tokenizer) : text;
   },
   anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),
   ...languageModelHead,

@@ -70,14 +70,14 @@ export function areWithin(
   { maxTokens, window, vocabulary, classes, learns, hasWords = false }: CutLimits,
 ): boolean {
   return texts.every(
-    ({ tokens, windows, label, labels, answer, tags, words }) =>
+    ({ tokens, windows, label, labels, answer, corruptions = [], tags, words }) =>
       (words !== undefined) === hasWords &&
       tokens <= maxTokens &&
       (window === undefined ? windows === undefined : (windows ?? [tokens]).every((length) => length <= window)) &&
       (tags ? 'tokens' : labels && 'labels') === learns &&
       (tags ?? labels ?? []).every((one) => one < classes) &&
       (classes === 0 || learns ? label < 0 : label >= 0 && label < classes) &&
-      answer.every((id) => id < vocabulary),
+      [...answer, ...corruptions.flatMap(([, ...ids]) => ids)].every((id) => id < vocabulary),
   );
 }
 
@@ -138,7 +138,7 @@ function responsesOf(ids: readonly number[], { start, learned }: Completion): Pi
 }
 
 /** The inverse of `responsesOf`, with zeros outside the responses. */
-function withResponses({ tokens, answer, spans }: CutText): {
+function withResponses({ tokens, answer, spans, corruptions }: CutText): {
   readonly ids: number[];
   readonly completion: Completion;
 } {
@@ -146,12 +146,15 @@ function withResponses({ tokens, answer, spans }: CutText): {
   const start = spans?.at(-1)?.[0] ?? tokens - answer.length;
   let next = 0;
   for (const [from, to] of spans ?? [[start, tokens]]) for (let at = from; at < to; at++) ids[at] = answer[next++] ?? 0;
-  return { ids, completion: { kind: 'completion', start, ...(spans && { learned: spans }) } };
+  return {
+    ids,
+    completion: { kind: 'completion', start, ...(spans && { learned: spans }), ...(corruptions && { corruptions }) },
+  };
 }
 
 /**
  * Returns what the server of a split model learns about a text besides its hidden states: its length, window lengths, labels and response
- * tokens, but not its input tokens.
+ * tokens with their corruptions, but not its input tokens.
  */
 export function withoutWords(text: EncodedText): CutText {
   const { ids, target, windows } = text;
@@ -162,6 +165,7 @@ export function withoutWords(text: EncodedText): CutText {
     tokens: ids.length,
     label: classOf(text),
     ...responses,
+    ...(target.kind === 'completion' && target.corruptions && { corruptions: [...target.corruptions] }),
     ...several,
     ...(windows && { windows: [...windows] }),
   };

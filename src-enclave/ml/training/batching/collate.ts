@@ -106,7 +106,7 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
     ['typeIds', typeIds],
     ['positions', positions],
   ]);
-  const { labelled, inputs: targets } = objectiveOf(head).collate(texts, { batch, tokens, classes: classesOf(head) });
+  const { inputs: targets, ...sizes } = objectiveOf(head).collate(texts, { batch, tokens, classes: classesOf(head) });
   for (const [name, values] of Object.entries(targets)) inputs.set(name, values);
   const counted = labelledCount(texts, head);
   if (head.kind === 'classification')
@@ -114,7 +114,7 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
       'lastRows',
       Int32Array.from({ length: batch }, (_, row) => row * tokens + (texts[row]?.ids.length ?? 1) - 1),
     );
-  inputs.set('rowWeights', new Float32Array(labelled).fill(1 / divisor, 0, counted));
+  inputs.set('rowWeights', new Float32Array(sizes.labelled).fill(1 / divisor, 0, counted));
   const rows = packing(
     texts.map((text) => text.ids.length),
     shape.sharesPrefix ? sharedLengths(texts) : null,
@@ -123,7 +123,7 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
   );
   for (const [name, values] of Object.entries(rows?.inputs ?? {})) inputs.set(name, values);
   return {
-    bucket: { batch, tokens, labelled, ...rows?.bucket },
+    bucket: { batch, tokens, ...sizes, ...rows?.bucket },
     inputs,
     tokens: texts.reduce((sum, text) => sum + text.ids.length, 0),
     labelled: counted,

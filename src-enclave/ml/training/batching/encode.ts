@@ -9,6 +9,7 @@ import type { Example } from '../../../data/rows/task-data.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../../common/options/reading.ts';
+import type { RecordedPolicy } from '../../../common/options/tuning-policy.ts';
 import type { Task } from '../../../common/schemas/results/run-events.ts';
 import type { Target } from '../../model/objectives/objective.ts';
 import { objectives } from '../../model/objectives/index.ts';
@@ -84,7 +85,8 @@ export type EncodedText = {
 /** An encoded text with plain arrays, as the tokenizer returns them. Callers that keep many texts pack them (./token-pool.ts). */
 export type FreshText = EncodedText & { readonly ids: readonly number[]; readonly typeIds: readonly number[] };
 
-export type EncodeOptions = Reading & { readonly task: Task };
+/** Texts that are trained on need the policy of their run or study. */
+export type EncodeOptions = Reading & RecordedPolicy & { readonly task: Task };
 
 /** Thrown if a text must be read in full but exceeds the token limit. */
 export class TextTooLong extends Failure {

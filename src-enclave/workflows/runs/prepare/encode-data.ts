@@ -4,6 +4,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { createRandom } from '../../../common/base/random.ts';
 import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { SimulateOptions } from '../../../common/options/run-options.ts';
+import { newPolicyFor } from '../../../common/options/tuning-policy.ts';
 import { partitionByHash } from '../../../data/rows/by-hash.ts';
 import { DatasetLeakage } from '../../../data/rows/leakage/dataset-leakage.ts';
 import { labelsOfRow, partitionPeople } from '../../../data/rows/partition.ts';
@@ -52,16 +53,24 @@ export type EncodedData = Awaited<ReturnType<typeof encodeData>>;
 
 /** @throws Failure if the texts do not fit the model. */
 export async function encodeData(request: RunRequest, dataset: TaskDataset, model: ModelDefinition) {
-  const { options, checkpoint, controls } = request;
+  const { options, checkpoint, saved, controls } = request;
   const tokenizer = checkpoint.tokenizer();
   const leakage = new DatasetLeakage(dataset);
   let reading = readingFor(request, dataset, model);
-  let encoded = await encodeRows(dataset, tokenizer, checkpoint.config, reading, controls, leakage.add);
+  const tuningPolicy = saved ? saved.recipe.tuningPolicy : newPolicyFor(dataset.task);
+  let encoded = await encodeRows(
+    dataset,
+    tokenizer,
+    checkpoint.config,
+    { ...reading, tuningPolicy },
+    controls,
+    leakage.add,
+  );
   // With differential privacy the rows must not choose the prompt, because the model would reveal that choice.
   const mayReason = reading.thinking !== true && options.epsilon === null && reasoningLeftOut(encoded.train.texts) > 0;
   if (mayReason && tokenizer.chat().reasoning.isNative) {
     reading = { ...reading, thinking: true };
-    encoded = await encodeRows(dataset, tokenizer, checkpoint.config, reading, controls);
+    encoded = await encodeRows(dataset, tokenizer, checkpoint.config, { ...reading, tuningPolicy }, controls);
   }
   const { train, validation, test } = encoded;
   expectMostlyUntruncated({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
