@@ -43,6 +43,20 @@ it.each([2, undefined] as const)('describes the methods of revision %s', (revisi
     expect(paper.includes(part)).toBe(revision === 2);
 });
 
+it.each([
+  ['chat', 6, true],
+  ['chat', 5, false],
+  ['pretraining', 6, false],
+] as const)('says whether the task %s with policy %i used corrupted references', (task, tuningPolicy, isSaid) => {
+  const { summary } = scenarioRun({ id: 'run', state: 'finished' });
+  const events = trainEvents().map((event) =>
+    event.kind === 'started' ? { ...event, plan: changedPlan(event.plan, { task, tuningPolicy }) } : event,
+  );
+  const fold = new RunFold({ ...summary, isLocal: false }, 0, events);
+  const paper = paperOf(factsOfRun(fold.record({ ...summary, ...fold.facts }, null), null));
+  expect(paper.includes('a contrastive loss')).toBe(isSaid);
+});
+
 it('gives a hospital the epochs over its own rows', () => {
   const study = { ...finishedStudy(), terms: wordCountingStudy().terms };
   expect(paperOf(factsOfHospital(study, study.progress, null, 2.13))).toContain('2.1 epochs on this hospital’s');
