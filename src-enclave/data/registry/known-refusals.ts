@@ -27,6 +27,7 @@ export type KnownRefusals = z.infer<typeof knownRefusalsSchema>;
 export const storedRefusalsSchema = z.union([knownRefusalsSchema, z.literal('locked'), z.null()]);
 export type StoredRefusals = z.infer<typeof storedRefusalsSchema>;
 
+/** Returns the refusals at the time of the call. */
 export type ReadRefusals = () => Promise<StoredRefusals>;
 
 export async function knownRefusals(store: Pick<Stores, 'vault' | 'datasets'>): Promise<KnownRefusals | null> {

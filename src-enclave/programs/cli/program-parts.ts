@@ -65,7 +65,7 @@ export const usingModel =
   async (asked, ...values) =>
     await (
       await import('./train/sealed-model.ts')
-    ).withModelKey(asked, async (unlocked) => await run(unlocked, ...values));
+    ).withModelKey(asked, async ({ flags }) => await run({ ...asked, given: flags }, ...values));
 
 export function addCommands(
   parent: Command,

@@ -1,6 +1,5 @@
 import { expect, it, vi } from 'vitest';
 import { createInvocation } from '../../../src-enclave/programs/cli/invocation.ts';
-import { refusalsFor } from '../../../src-enclave/programs/cli/train/run-datasets.ts';
 import { withModelKey } from '../../../src-enclave/programs/cli/train/sealed-model.ts';
 import { write } from '../../data/readers/reading.ts';
 import { changingSite } from '../../support/changing-site.ts';
@@ -11,16 +10,26 @@ import { fakeContext } from './support/fake-context.ts';
 
 const unused = () => Promise.reject(new TypeError('only the passphrase is asked for'));
 
-it('the passphrase that was typed for a sealed model also unlocks the refusals', async () => {
+it.each([
+  ['a sealed model', 'CLFOLD01'],
+  ['the refusals', 'not sealed'],
+])('the passphrase that was typed for %s serves the whole command', async (_, content) => {
   const site = await changingSite(letterFile(letters(0, 30)));
   await site.withdraw('007');
   const adapter = temporaryFolder();
-  write(adapter, 'adapter_model.safetensors', 'CLFOLD01');
-  const asked = createInvocation('predict', { adapter }, false, fakeContext({ dataRoot: site.home }));
+  write(adapter, 'adapter_model.safetensors', content);
+  const asked = createInvocation('evaluate', { adapter }, false, fakeContext({ dataRoot: site.home }));
   const prompter = { select: unused, input: unused, confirm: unused, secret: vi.fn(async () => passphrase) };
-  const refusals = await site.whileClosed(
-    async () => await withModelKey(asked, async (unlocked) => await (await refusalsFor(unlocked))(), prompter),
-  );
-  expect(refusals).toHaveProperty('register.0');
+  await site.whileClosed(async () => {
+    await withModelKey(
+      asked,
+      async ({ open, store }) => {
+        expect(prompter.secret).toHaveBeenCalledTimes(content === 'CLFOLD01' ? 1 : 0);
+        expect(await open.refusals()).toHaveProperty('register.0');
+        expect((await store()).datasets.names()).toContain('notes');
+      },
+      prompter,
+    );
+  });
   expect(prompter.secret).toHaveBeenCalledOnce();
 });

@@ -143,7 +143,7 @@ export async function joinStudy(named: string | null, typed: Invocation): Promis
 
 async function join(
   file: string | null,
-  { flags: given, open, store }: WithDatasets,
+  { flags: given, open, store, closeStore }: WithDatasets,
   asked: Invocation,
 ): Promise<void> {
   const { context, tell, print } = asked;
@@ -186,7 +186,8 @@ async function join(
   if (given['withoutWithdrawn'] === true) await permit?.goOnWithout();
   const stored = dataset !== null || (await isSealedStudy(link.folder)) ? await store() : null;
   // This process cannot open the stored data once it is confined, and never learns whether the file has patient IDs.
-  const refusals = job.data.data === null ? null : ((await open.refusals?.()) ?? null);
+  const refusals = job.data.data === null ? null : await open.refusals();
+  if (stored === null && terms.isSimulated) closeStore();
   const grantKey = async (publicKey: string) =>
     grantJson(publicKey, { key: stored?.vault.folderKey(termsHash) ?? null, refusals });
   const book = terms.isSimulated ? simulatedBook(context.dataRoot, hospital) : storedBook((await store()).vault);

@@ -22,8 +22,6 @@ import {
 } from '../../../common/schemas/datasets/patient-notes.ts';
 import { formatPercent } from '../../../reports/format.ts';
 import { expectUsable } from '../../../ml/model/adapters/unusable-mark.ts';
-import { logOverrides } from '../../../workflows/runs/log-overrides.ts';
-import { dataFolders } from '../../../common/base/data-root.ts';
 
 const casesSchema = z.array(
   z.union([
@@ -156,7 +154,6 @@ export async function runAnswer(asked: Invocation, text?: string): Promise<void>
   const { given, context } = asked;
   const options = parseOnMachine(answerSchema, given, context);
   if (!options.allowUnusable) expectUsable(options.adapter);
-  await logOverrides(dataFolders(context.dataRoot).ledger, given);
   await context.confine?.({ named: given });
   const model = await openPredictor({ ...options, engine: 'auto' });
   const write = (value: object): boolean => context.stdout.write(`${JSON.stringify(value)}\n`);

@@ -66,7 +66,7 @@ const auditStudy: Audit = async (folder, { given, context }, { flags, machine, o
   };
   const registered = agreement.data !== null && 'dataset' in agreement.data ? agreement.data : undefined;
   const key = registered || (await isSealedStudy(folder)) ? (await store()).vault.folderKey(termsHash) : null;
-  const refusals = job.data.data === null ? null : ((await open.refusals?.()) ?? null);
+  const refusals = job.data.data === null ? null : await open.refusals();
   await context.confine?.({ named: [given, job.data, invitation.terms.model.name], own: [folder] });
   const data: DataQuestions = {
     folderKey: async () => key,

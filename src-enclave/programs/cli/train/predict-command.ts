@@ -8,7 +8,6 @@ import { sayPredicted } from '../../../common/i18n/prediction-messages.ts';
 import type { PredictionProgress, PredictionSummary } from '../../../common/schemas/results/predictions.ts';
 import { formatCount } from '../../../reports/format.ts';
 import { longerResponsesAdvice } from '../../../workflows/runs/plan/run-warnings.ts';
-import type { ReadRefusals } from '../../../data/registry/known-refusals.ts';
 import { EmptySource } from '../../../data/readers/source-failure.ts';
 import type { OutputFormat } from '../../../workflows/runs/predict/table-formats.ts';
 import { emptyPrediction, planPrediction, predictFile } from '../../../workflows/runs/predict/predict-file.ts';
@@ -17,12 +16,10 @@ import { expectFreePlace, unfinishedFolder } from '../../../workflows/runs/predi
 import type { Invocation } from '../invocation.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { watchInterrupts } from '../interrupts.ts';
-import { dataFolders } from '../../../common/base/data-root.ts';
-import { logOverrides } from '../../../workflows/runs/log-overrides.ts';
 import { expectOutputOutsideData, placesForTable } from './output-file.ts';
 import { parseOnMachine } from './parse-options.ts';
 import { createReadingLine } from './reading-line.ts';
-import { refusalsFor } from './run-datasets.ts';
+import type { WithDatasets } from './run-datasets.ts';
 import { withModelKey } from './sealed-model.ts';
 import { reportError } from '../report-error.ts';
 import { createTransferPresenter } from '../transfer-presenter.ts';
@@ -68,14 +65,11 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
 
 /** @throws Failure option-invalid, run-exists before anything starts. */
 export async function runPredict(asked: Invocation): Promise<ExitCode> {
-  return await withModelKey(
-    asked,
-    async (unlocked) => await predict(unlocked, await refusalsFor({ ...asked, context: unlocked.context })),
-  );
+  return await withModelKey(asked, async (datasets) => await predict(asked, datasets));
 }
 
-async function predict({ given, isJson, context, print }: Invocation, refusals: ReadRefusals): Promise<ExitCode> {
-  const options = parseOnMachine(predictSchema, given, context);
+async function predict({ isJson, context, print }: Invocation, { flags, open }: WithDatasets): Promise<ExitCode> {
+  const options = parseOnMachine(predictSchema, flags, context);
   const { data, out, text, pair, id, label, encoding, sheet, hiddenRows, language, prevalence } = options;
   const { person, consentColumn, consentValues, notConsent, idKind } = options;
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
@@ -83,9 +77,8 @@ async function predict({ given, isJson, context, print }: Invocation, refusals: 
   const format = formatOf(out);
   expectFreePlace(place);
   if (!options.allowUnusable) expectUsable(options.adapter);
-  await logOverrides(dataFolders(context.dataRoot).ledger, given);
-  // The refusals are read now, because the confined process can reach neither the stored data nor the file with its passphrase.
-  await refusals();
+  // The stored data is opened now, because the confined process cannot reach the file with its passphrase.
+  await open.refusals();
   keepHeapFlat();
   await context.confine?.({ named: { ...options, out: null }, ...placesForTable(out) });
   // An adapter has its own form, so a schema only says how REDCap stores its fields.
@@ -125,7 +118,7 @@ async function predict({ given, isJson, context, print }: Invocation, refusals: 
     };
     const job = await planPrediction(predictor, request, {
       signal,
-      refusals,
+      refusals: open.refusals,
       onProgress: (done, total) => reading.show('reading', done, total),
     })
       .catch((error: unknown) => {

@@ -19,7 +19,7 @@ import type { Descent } from './parent-adapter.ts';
 import { parseEvaluateOptions, parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { runToEnd, shellWord } from './run-to-end.ts';
-import { namesSealedModel } from './sealed-model.ts';
+import { withModelKey } from './sealed-model.ts';
 import { demoWording, isBareDemo } from './demo-wording.ts';
 
 type Options = { simulate: SimulateOptions; train: TrainOptions; evaluate: EvaluateOptions };
@@ -38,8 +38,8 @@ const runCommand =
   async (asked: Invocation): Promise<ExitCode> => {
     const { isJson, context } = asked;
     const commands: { readonly [Each in keyof Options]: RunCommand<Options[Each]> } = context.commands;
-    return await withDatasets(asked, async ({ flags, machine, open, store }) => {
-      if (command === 'evaluate' && namesSealedModel(asked)) await store();
+    const withData = command === 'evaluate' ? withModelKey : withDatasets;
+    return await withData(asked, async ({ flags, machine, open, store }) => {
       const all = await (command === 'evaluate'
         ? withTrainedDataFlags(flags, store)
         : withEarlierFlags(flags, context.storeRoot));

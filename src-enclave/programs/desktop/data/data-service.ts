@@ -30,8 +30,7 @@ import { withdrawSecrets } from '../../../data/registry/run-secrets.ts';
 import { relatedIn } from '../../../data/registry/same-people.ts';
 import { confirmedCertificates } from '../../../data/registry/withdrawal-confirmation.ts';
 import type { TryTraining } from '../../../data/registry/training-sample.ts';
-import { knownRefusals, type StoredRefusals } from '../../../data/registry/known-refusals.ts';
-import { mayHoldRefusals } from '../../../data/registry/locked-refusals.ts';
+import { currentRefusals } from '../../../data/registry/current-refusals.ts';
 import { loadSample } from '../../../workflows/runs/run-data.ts';
 import type { MeasureLengths } from '../../../workflows/runs/plan/text-lengths.ts';
 import type { Detectors } from '../../../workflows/runs/word-detectors.ts';
@@ -116,11 +115,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     onProgress: (progress) => emit('labelling.progress', progress),
     onChanged: changed,
   });
-  const refusals = async (): Promise<StoredRefusals> => {
-    const { state } = await vault.state();
-    if (vault.data !== null) return await knownRefusals(vault.data);
-    return state === 'locked' && (await mayHoldRefusals(dataRoot)) ? 'locked' : null;
-  };
+  const refusals = currentRefusals(dataRoot, { opened: () => vault.data, tryOpening: async () => await vault.state() });
   const opening = (allowsTestRuns: boolean): OpenDatasets => {
     const open: OpenDatasets = async (request) => {
       // Asking for the state opens a vault that the keystore protects, in case this is the first call.
