@@ -39,7 +39,7 @@ export type ReadCase = Case & {
   readonly encoded: EncodedText;
   readonly isTruncated: boolean;
   readonly unlikeTraining?: Unlikeness | undefined;
-  /** Set if the text should be redacted but is in a language that redaction does not support, so that it must not be quoted. */
+  /** Set if the text should be redacted but is in a language that redaction does not support. A prediction then has no text. */
   readonly isUnredactable?: true;
   /** The edits that redaction made to `text`. */
   readonly edits: readonly Edit[];

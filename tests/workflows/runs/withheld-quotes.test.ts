@@ -10,7 +10,7 @@ import { plainPrediction } from '../../../src-enclave/programs/cli/train/answer-
 import { planPrediction, predictFile } from '../../../src-enclave/workflows/runs/predict/predict-file.ts';
 import { predictTexts } from '../../../src-enclave/workflows/runs/predict/predict-texts.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
-import { unredactableTest, withoutQuotes } from '../../../src-enclave/workflows/runs/predict/withheld-quotes.ts';
+import { quotablePrediction, unredactableTest } from '../../../src-enclave/workflows/runs/predict/withheld-quotes.ts';
 import { letterFile } from '../../support/growing-dataset.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { trainedModel } from '../export/trained-models.ts';
@@ -71,6 +71,8 @@ it('a table has the label but not the passage of such a text, unless identifiers
 it('entities, fields and responses keep their offsets, but quote nothing of such a text', async () => {
   const [predicted] = await predictTexts(await redactingModel(), [{ text: polish, pair: null }]);
   if (predicted?.kind !== 'label') throw new TypeError('no label');
+  expect(JSON.stringify(predicted)).not.toContain('Przybylak');
+  const read = { ...predicted.read, text: polish };
   const place = { start: 0, end: 7 };
   const answers: Answer[] = [
     { kind: 'spans', spans: [{ ...place, label: 'role', probability: 1 }] },
@@ -81,9 +83,7 @@ it('entities, fields and responses keep their offsets, but quote nothing of such
       checked: { statements: [{ ...place, source: polish }], unsupported: [{ ...place, kind: 'finding' }] },
     },
   ];
-  expect(
-    answers.map((said) => plainPrediction({ ...withoutQuotes(said), read: predicted.read }, ['ill'])),
-  ).toMatchObject([
+  expect(answers.map((said) => plainPrediction(quotablePrediction(said, read), ['ill']))).toMatchObject([
     { spans: [{ ...place, text: '' }], isUnredactable: true },
     { fields: { ill: { value: true, quote: place, passage: '' } } },
     { answer: 'Coughs.', statements: [], unsupported: [place] },

@@ -6,7 +6,7 @@ import { wordLogits } from '../../../ml/model/heads/word-head.ts';
 import type { FilledForm } from '../../../common/schemas/results/filled-form.ts';
 import type { DecidingWords, TryItResult } from '../../../common/schemas/results/tried-models.ts';
 import { givenSpans } from '../../../workflows/runs/predict/found-spans.ts';
-import { predictTexts, type Prediction } from '../../../workflows/runs/predict/predict-texts.ts';
+import { answerCases, readCases, type Prediction } from '../../../workflows/runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../../workflows/runs/predict/predictor.ts';
 import { contrastOf, tokenAttributions } from '../../../ml/training/attribution/attribution.ts';
 import { wordsIn } from '../../../ml/training/attribution/text-words.ts';
@@ -19,10 +19,12 @@ import { textRange } from '../../../ml/model/asked-model.ts';
 
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
   expectTexts(model, given.pair !== null, 'the second text');
-  const prediction = expectDefined((await predictTexts(model, [given]))[0], 'prediction');
+  const read = expectDefined((await readCases(model, [given]))[0], 'case');
+  const prediction = expectDefined((await answerCases(model, [read]))[0], 'prediction');
   if (prediction.kind === 'empty') throw failureFor('option-invalid', 'textEmpty');
   if (prediction.kind === 'too-long') throw failureFor('data-invalid', 'textTooLong', { limit: model.maxTokens });
-  return prediction;
+  // The user has typed this text, so the screen may show it even if it could not be redacted.
+  return read.kind === 'read' ? { ...prediction, read } : prediction;
 }
 
 /** Pairs each extracted value with its field. The quotations refer to the text as the model read it, which may be redacted. */

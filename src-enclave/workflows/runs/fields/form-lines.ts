@@ -22,7 +22,7 @@ const passageReach = 50;
 
 export function filledValues(
   fields: readonly Extracted[],
-  { text, edits, isUnredactable }: Pick<ReadCase, 'text' | 'edits' | 'isUnredactable'>,
+  { text, edits }: Pick<ReadCase, 'text' | 'edits'>,
 ): readonly FilledValue[] {
   return fields.map(({ value, confidence, review, quote }) => {
     if (quote === null) return { value, confidence, review, quote, passage: '' };
@@ -31,7 +31,7 @@ export function filledValues(
     const after = text.slice(quote.end, to).replace(to < text.length ? /\s\S*$/ : /$/, '');
     const passage = `${before}${text.slice(quote.start, quote.end)}${after}`.replaceAll(/\s+/g, ' ').trim();
     const [place = null] = movedSpans([quote], invertEdits(edits));
-    return { value, confidence, review, passage: isUnredactable ? '' : passage, quote: place };
+    return { value, confidence, review, passage, quote: place };
   });
 }
 

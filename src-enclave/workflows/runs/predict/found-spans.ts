@@ -7,7 +7,6 @@ import type { Prediction } from './predict-texts.ts';
 export function givenSpans(prediction: Prediction): readonly (FoundSpan & { readonly text: string })[] {
   if (prediction.kind !== 'spans') return [];
   const { spans, read } = prediction;
-  const quotable = read.isUnredactable ? '' : read.text;
-  const quoted = spans.map((span) => ({ ...span, text: quotable.slice(span.start, span.end) }));
+  const quoted = spans.map((span) => ({ ...span, text: read.text.slice(span.start, span.end) }));
   return movedSpans(quoted, invertEdits(read.edits));
 }

@@ -18,7 +18,7 @@ import { checkIfRestated } from './check-if-restated.ts';
 import { otherLanguageTest } from './model-languages.ts';
 import type { Predictor } from './predictor.ts';
 import { unlikenessOf } from './text-profile.ts';
-import { unredactableTest, withoutQuotes } from './withheld-quotes.ts';
+import { quotablePrediction, unredactableTest } from './withheld-quotes.ts';
 import { noteSeparator } from '../../../common/schemas/datasets/patient-notes.ts';
 
 /** `own` lists the identifiers in the other cells of the text's row. */
@@ -118,11 +118,9 @@ export async function answerCases(
     const answered = await predict(model, batch, signal);
     for (const [row, one] of batch.entries()) answers.set(one, await withCheck(model, one, answered[row]));
   }
-  return all.map((one) => {
-    if (one.kind !== 'read') return one;
-    const said = expectDefined(answers.get(one), 'answer');
-    return { ...(one.isUnredactable ? withoutQuotes(said) : said), read: one };
-  });
+  return all.map((one) =>
+    one.kind === 'read' ? quotablePrediction(expectDefined(answers.get(one), 'answer'), one) : one,
+  );
 }
 
 /** Redacts, encodes and predicts the cases, with the same guarantees and failures as `answerCases`. */

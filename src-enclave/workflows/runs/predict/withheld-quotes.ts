@@ -3,7 +3,7 @@
 import { assertNever } from '../../../common/base/expect.ts';
 import { coveredLanguages } from '../../../common/schemas/datasets/import-steps.ts';
 import { noteSeparator } from '../../../common/schemas/datasets/patient-notes.ts';
-import type { Answer, Case } from '../../../ml/tasks/task-kind.ts';
+import type { Answer, Case, ReadCase } from '../../../ml/tasks/task-kind.ts';
 import { otherLanguageTest } from './model-languages.ts';
 
 /** Each of a patient's notes may have its own language. */
@@ -15,8 +15,8 @@ export async function unredactableTest(cases: readonly Case[]): Promise<(given: 
   return (given) => textsOf(given).some(isUncovered);
 }
 
-/** Spans and fields hold only offsets. `givenSpans` and `filledValues` withhold their quotations. */
-export function withoutQuotes(said: Answer): Answer {
+/** Spans and fields hold only offsets, which find nothing once the text is gone. */
+function withoutPassages(said: Answer): Answer {
   switch (said.kind) {
     case 'label': {
       const { kind, label, probabilities, passage } = said;
@@ -32,4 +32,10 @@ export function withoutQuotes(said: Answer): Answer {
     default:
       return assertNever(said);
   }
+}
+
+/** Joins an answer and its input to a prediction. Such a text is taken out of both, so no output that is built from them can quote it. */
+export function quotablePrediction(said: Answer, read: ReadCase): Answer & { readonly read: ReadCase } {
+  if (!read.isUnredactable) return { ...said, read };
+  return { ...withoutPassages(said), read: { ...read, text: '', pair: read.pair && '' } };
 }
