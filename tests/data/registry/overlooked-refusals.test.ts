@@ -3,6 +3,9 @@
 import { join } from 'node:path';
 import { parquetWriteBuffer } from 'hyparquet-writer';
 import { expect, it } from 'vitest';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import { planAddition } from '../../../src-enclave/data/registry/additions/plan-addition.ts';
+import { commitAddition } from '../../../src-enclave/data/registry/additions/store-addition.ts';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { csvFields, changingSite } from '../../support/changing-site.ts';
@@ -10,6 +13,7 @@ import { broadConsent, broadPolicy, fhirConsent } from '../../support/fhir-conse
 import { fhirFields, fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
 import { formattedWorkbook } from '../../support/formatted-workbook.ts';
 import { letter, letterFile, letters, type Letter } from '../../support/growing-dataset.ts';
+import { importFile } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { workbook } from '../../support/zip-file.ts';
 import { fieldsIn, write } from '../readers/reading.ts';
@@ -202,6 +206,35 @@ it('stops at a narrower data period unless the export has the patient’s stored
 it('stops at the first data period of a patient whose letters are stored', async () => {
   const site = await changingSite(jsonLinesFile(fhirLetters(20)), fhirFields);
   await expect(site.add(jsonLinesFile([collectedIn(1, '2023', '2098')]))).rejects.toThrow('narrower period: 1.');
+});
+
+it('stops at a data period that another dataset does not have', async () => {
+  const dated = Array.from({ length: 40 }, (_, at) => fhirLetter(at, { date: '2022-05-01' }));
+  const consents = dated.map((_, at) => collectedIn(at, '2020', '2098'));
+  const site = await changingSite(jsonLinesFile([...dated, ...consents]), { ...fhirFields, ...accepted });
+  const importAs = async (dataset: string, resources: readonly object[]) =>
+    await importFile(site.data, jsonLinesFile(resources), {
+      ...site.answers,
+      task: { ...expectDefined(site.answers.task, 'task'), dataset, title: dataset },
+      fields: { ...fhirFields, ...accepted },
+    });
+  const narrower = [...dated, ...consents.toSpliced(1, 1, collectedIn(1, '2023', '2098'))];
+  await expect(importAs('second', narrower)).rejects.toThrow('consent-doubted');
+  await importAs('second', [...dated, ...consents]);
+
+  const second = [collectedIn(2, '2023', '2098'), ...dated.slice(2, 3)];
+  await expect(site.add(jsonLinesFile(second))).rejects.toThrow(/dataset second that may be outside.*: 1\./);
+  await site.add(jsonLinesFile(second), { consent: { confirmsDoubts: true } });
+  await expect(planAddition(site.data, 'second', jsonLinesFile(dated), Date.now())).resolves.toMatchObject({
+    summary: { consent: { doubts: [{ kind: 'outside-period', title: 'Notes', rows: 1 }] } },
+  });
+  await commitAddition(
+    site.data,
+    await planAddition(site.data, 'second', jsonLinesFile(second), Date.now()),
+    Date.now(),
+  );
+  await expect(importAs('third', dated)).rejects.toThrow('consent-doubted');
+  await importAs('third', dated.toSpliced(2, 1));
 });
 
 it('stops at a conditional delete', async () => {

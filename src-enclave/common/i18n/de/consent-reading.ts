@@ -115,6 +115,10 @@ export const consentReading = {
       'FHIR-Consent-Ressourcen, die der Export löscht, ohne ihren Patienten zu nennen: {{resources}}. Die Texte dieser Patienten würden weiter verwendet. Exportieren Sie diese Ressourcen mit dem Status inactive, oder erfassen Sie zuerst den Widerruf der Patienten.',
     'narrowed-period':
       'Gespeicherte Texte, die in diesem Export fehlen und für die die Einwilligung nun einen engeren Zeitraum nennt: {{rows}}. Cloister speichert ihr Datum nicht, daher würden alle weiter verwendet. Exportieren Sie alle Texte dieser Patienten zusammen mit ihren Consent-Ressourcen.',
+    'narrowed-elsewhere':
+      'Texte im Datensatz {{title}}, die außerhalb des Zeitraums liegen können, den die Einwilligung nun nennt: {{rows}}. Cloister speichert ihr Datum nicht, daher können sie dort weiter verwendet werden. Wenn Sie bestätigen, fügen Sie jenem Datensatz danach einen Export mit diesen Texten und ihren Consent-Ressourcen hinzu.',
+    'outside-period':
+      'Texte in diesem Export, die kein Datum haben oder außerhalb des Zeitraums liegen, den die Einwilligung im Datensatz {{title}} nennt: {{rows}}. Sie würden verwendet. Exportieren Sie sie zusammen mit den Consent-Ressourcen ihrer Patienten.',
     'conditional-deletes':
       'FHIR-Löschungen ohne Ressourcen-ID, etwa bedingte Löschungen: {{requests}}. Die gemeinten Texte und Einwilligungen würden weiter verwendet. Exportieren Sie diese Ressourcen mit dem Status entered-in-error, einen widerrufenen Consent mit dem Status inactive.',
     unattributed:

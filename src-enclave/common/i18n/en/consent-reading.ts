@@ -105,6 +105,10 @@ export const consentReading = {
       'FHIR Consent resources that the export deletes without showing whose they were: {{resources}}. Their patients’ letters would stay in use. Export these resources with the status inactive, or withdraw the patients first.',
     'narrowed-period':
       'Stored letters that are not in this export, and whose patient’s consent now covers a narrower period: {{rows}}. Cloister does not store their dates, so they would all stay in use. Export all letters of these patients together with their Consent resources.',
+    'narrowed-elsewhere':
+      'Letters in the dataset {{title}} that may be outside the period which their patient’s consent now covers: {{rows}}. Cloister does not store their dates, so they can stay in use there. If you confirm, add an export with those letters and their Consent resources to that dataset next.',
+    'outside-period':
+      'Letters in this export that are undated, or outside the period of their patient’s consent in the dataset {{title}}: {{rows}}. They would be used. Export them together with their patients’ Consent resources.',
     'conditional-deletes':
       'FHIR deletions that name no resource ID, such as conditional deletes: {{requests}}. The letters and consents that they mean would stay in use. Export these resources with the status entered-in-error, or a revoked Consent as inactive.',
     'conditional-deletes_terminal':

@@ -155,6 +155,7 @@ export const consentFindingsSchema = z.object({
     z.union([
       doubtSchema,
       z.object({ kind: z.literal(['removes-most-rows', 'narrowed-period']), rows: count }),
+      z.object({ kind: z.literal(['narrowed-elsewhere', 'outside-period']), title: z.string(), rows: count }),
       z.object({ kind: z.literal('column-missing'), column: z.string() }),
       z.object({ kind: z.literal('unattributed'), resources: count }),
       z.object({ kind: z.literal('deleted-consents'), resources: count }),

@@ -24,6 +24,7 @@ import { type AppliedReading, type ScannedFile, applyReading, sourcesOf } from '
 import { countsOf, doubtsAbout } from './consent-findings.ts';
 import { readLists } from './consent-lists.ts';
 import { type KeptConsent, keptConsent } from './kept-consent.ts';
+import { type OtherPeriods, otherPeriods, periodDoubts } from './other-periods.ts';
 import {
   type ConsentFile,
   type ConsentScan,
@@ -128,17 +129,20 @@ function objects({ scan, nowMs }: ScannedFile, name: string, row: number, patien
   return isOutside || (own !== undefined && own.remark !== 'void' && !isValidConsent(own, nowMs));
 }
 
+const ignoresFhir = ({ notConsent = [] }: ConsentFile['fields']): boolean => notConsent.includes(fhirRefusals.consent);
+
 async function scanFile(
   { vault, datasets }: Registry,
   question: ConsentQuestion,
   kept: KeptConsent,
+  others: OtherPeriods,
   controls: ScanControls,
 ) {
   const { dataset, path, fields, nowMs } = question;
   const { consent = {} } = fields;
   const [patientColumn] = columnsFor(fields, 'person');
-  const periods = fields.notConsent?.includes(fhirRefusals.consent) ? {} : kept.periods;
-  const scan = await scanConsent(vault, question, periods, nowMs, controls);
+  const periods = ignoresFhir(fields) ? {} : kept.periods;
+  const scan = await scanConsent(vault, question, [periods, ...others.map((one) => one.periods)], nowMs, controls);
   const lists = await readLists(consent, dataset, [...scan.patients.keys()], nowMs);
   const hasPatientIds = patientColumn !== undefined;
   const request = {
@@ -178,7 +182,8 @@ export async function planConsent(
   expectUsableChoice(asked, kept.reading);
   const question = { ...asked, fields: withKept(asked.fields, kept.reading) };
   const { consent: choice = {} } = question.fields;
-  const file = await scanFile(registry, question, kept, controls);
+  const others = ignoresFhir(question.fields) ? [] : otherPeriods(registry, asked.dataset);
+  const file = await scanFile(registry, question, kept, others, controls);
   const { scan, lists } = file;
   const whole = readingOf([...sourcesOf(choice), ...scan.watch.sources.keys()], scan.watch, question);
   const unconfirmed = choice.acceptsProposal
@@ -205,7 +210,11 @@ export async function planConsent(
   const hasOpenValues = scan.watch.values.some(({ meaning, isNew }) => meaning === null || isNew);
   const isRequired = choice.isDraft || reachesStored || hasOpenValues;
   const hasSource = sourcesOf(whole.reading).length + lists.length > 0;
-  const doubts = [...lists.flatMap((list) => list.doubts), ...doubtsAbout(file, proposal)];
+  const doubts = [
+    ...lists.flatMap((list) => list.doubts),
+    ...doubtsAbout(file, proposal),
+    ...(await periodDoubts(registry, others, file, proposal)),
+  ];
   const findings: ConsentFindings = {
     ...countsOf(file, proposal),
     state: isRequired ? 'required' : unconfirmed.length > 0 ? 'proposed' : 'confirmed',

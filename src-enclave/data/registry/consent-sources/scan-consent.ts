@@ -40,6 +40,8 @@ export type ConsentScan = {
   /** The keyed hash of each letter that has a consent cell but no patient ID, by its row. */
   readonly letterHashes: ReadonlyMap<number, string>;
   readonly outsidePeriod: ReadonlySet<number>;
+  /** For each other dataset, the rows with a text that are outside its periods, unless this file replaces those. */
+  readonly outsideOthers: readonly (readonly number[])[];
   /** The earlier periods, updated with those of this file. */
   readonly periods: DataPeriods;
   /** The keyed hashes of the patients whose periods this file narrows. */
@@ -90,11 +92,14 @@ function updatedPeriods(earlier: DataPeriods, watch: ConsentWatch, hashOf: (id: 
   return Object.fromEntries(periods);
 }
 
-/** @throws The failures of `readRecords`. */
+/**
+ * @param known The periods of the file's dataset, followed by those of each other dataset.
+ * @throws The failures of `readRecords`.
+ */
 export async function scanConsent(
   vault: Vault,
   file: ConsentFile,
-  earlier: DataPeriods,
+  known: readonly [DataPeriods, ...DataPeriods[]],
   nowMs: number,
   controls: ScanControls,
 ): Promise<ConsentScan> {
@@ -105,7 +110,7 @@ export async function scanConsent(
   const patients = new Map<string, FilePatient>();
   const letters = new Map<number, string>();
   const letterHashes = new Map<number, string>();
-  const outsidePeriod = new Set<number>();
+  const outside = known.map((): number[] => []);
   const found = noRevisions();
   const identifiers = new Map<string, FileIdentifier>();
   const addIdentifier = (id: string, value: string): void => {
@@ -118,7 +123,7 @@ export async function scanConsent(
     ...revisionObserver(found, file.fields.columns),
     ...(file.fields.columns['person'] === 'person' && { addIdentifier }),
   };
-  let periods: DataPeriods | undefined;
+  let updated: readonly DataPeriods[] | undefined;
   let unreadableRows = 0;
   const onFinish: ReadControls['onFinish'] = ({ rowErrors }) => void (unreadableRows = rowErrors);
   const [text = ''] = columnsFor(file.fields, 'text');
@@ -137,21 +142,27 @@ export async function scanConsent(
     if (first !== '' && patientId === '' && watch.columns.length > 0)
       letterHashes.set(row, hashOf(`${record.fields.get(file.fields.recordId ?? '') ?? ''} ${first}`));
     if (document === undefined) continue;
-    const known = (periods ??= updatedPeriods(earlier, watch, hashOf));
-    const limits = [document.patientId, ...linkedIds].map((id) => known[hashOf(id)]).filter((one) => one !== undefined);
-    if (limits.length > 0 && !isWithin(document.date, limits.flat())) outsidePeriod.add(row);
+    updated ??= known.map((one) => updatedPeriods(one, watch, hashOf));
+    const hashes = [document.patientId, ...linkedIds].map(hashOf);
+    for (const [at, periods] of updated.entries()) {
+      const limits = hashes.map((hash) => periods[hash]).filter((one) => one !== undefined);
+      if (limits.length > 0 && !isWithin(document.date, limits.flat())) outside[at]?.push(row);
+    }
   }
   if (watch.lateColumns.length > 0) {
     const fields = { ...file.fields, ...watch.lateColumns.reduce<ConsentAnswer>(withColumn, file.fields) };
-    return await scanConsent(vault, { ...file, fields }, earlier, nowMs, controls);
+    return await scanConsent(vault, { ...file, fields }, known, nowMs, controls);
   }
-  periods ??= updatedPeriods(earlier, watch, hashOf);
+  const [earlier] = known;
+  const periods = updated?.[0] ?? updatedPeriods(earlier, watch, hashOf);
+  const outsidePeriod = new Set(outside[0]);
   return {
     watch,
     patients,
     letters,
     letterHashes,
     outsidePeriod,
+    outsideOthers: outside.slice(1).map((rows) => rows.filter((row) => letters.has(row) && !outsidePeriod.has(row))),
     merges: found.links,
     identifiers: [...identifiers.values()],
     unreadableRows,
