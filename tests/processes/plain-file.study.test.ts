@@ -1,11 +1,17 @@
 // Tests that whole commands on a plain file leave out the patients who have refused, and say so without a warning.
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { z } from 'zod';
+import { RunFolder } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
+import { builtProgram } from '../support/built-programs.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, type CliEnd } from '../support/cli-process.ts';
+import { freePort } from '../support/free-port.ts';
 import { letter, letterFile, letters } from '../support/growing-dataset.ts';
 import { importFile, openStewardData, questionAnswers, writePassphrase } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -78,9 +84,8 @@ it('resumes a run of release 0.5.0 with its split by row', async () => {
   expect([resultOf(evaluated).test?.examples, kindsSaying(evaluated, /split/)]).toEqual([8, []]);
 });
 
-it('checks the register while another program has it open, and stops if it is locked', async () => {
-  const path = letterFile(letters(0, 80));
-  const { folder, wordsOf, run } = await withFile(path);
+/** Imports the file into the stored data of the commands, which stays open. Returns a function that withdraws a letter's patient. */
+async function withStoredLetters(folder: string, path: string) {
   const data = await openStewardData(join(folder, 'store'));
   onTestFinished(() => data.close());
   const answers = questionAnswers({
@@ -89,11 +94,20 @@ it('checks the register while another program has it open, and stops if it is lo
     permission: { when: 'later' },
   });
   await importFile(data, path, answers);
+  return async (at: number): Promise<void> => {
+    const request = { scope: 'list', keys: [letter(at)['patient'] ?? ''], dataset: null } as const;
+    await data.log.use(async (log) => await withdraw(request, { ...data, log, hospital: 'Ash', nowMs: Date.now }));
+  };
+}
+
+it('checks the register while another program has it open, and stops if it is locked', async () => {
+  const path = letterFile(letters(0, 80));
+  const { folder, wordsOf, run } = await withFile(path);
+  const withdrawAt = await withStoredLetters(folder, path);
   const before = await run(`${train} --out before`);
   expect([resultOf(before).kind, dataOf(before)?.leftOut]).toEqual(['result', undefined]);
 
-  const request = { scope: 'list', keys: [letter(2)['patient'] ?? ''], dataset: null } as const;
-  await data.log.use(async (log) => await withdraw(request, { ...data, log, hospital: 'Ash', nowMs: Date.now }));
+  await withdrawAt(2);
   expect(refusalOf(await run(`${train} --out locked`), 'vault-locked')).toContain('--passphrase-file');
   const unlock = ['--passphrase-file', writePassphrase(folder)];
   for (const line of [`${train} --out after`, `${simulate} --out simulated`]) {
@@ -111,4 +125,60 @@ it('checks the register while another program has it open, and stops if it is lo
   expect(readFileSync(join(folder, 'new.csv'), 'utf8')).not.toContain(',003,');
   const resumed = await runHere(['train', '--resume', 'before', ...unlock], folder);
   expect(resumed.error).toMatchObject({ code: 'people-withdrawn' });
+});
+
+it('stops a running run if one of its patients withdraws, or if it cannot check a withdrawal', async () => {
+  const { folder, run } = await withFile(letterFile(letters(0, 36)));
+  const withdrawAt = await withStoredLetters(folder, letterFile(letters(0, 40)));
+  const unlock = ['--passphrase-file', writePassphrase(folder)];
+  const runWithdrawing = async (at: number, ...line: Parameters<typeof run>) => {
+    // The withdrawal comes just before the run writes its first event.
+    const spy = vi.spyOn(RunFolder.prototype, 'append').mockImplementation(async function (this: RunFolder, event) {
+      spy.mockRestore();
+      await withdrawAt(at);
+      await this.append(event);
+    });
+    return await run(...line);
+  };
+  expect((await runWithdrawing(39, `${train} --out locked`)).error?.message).toContain('could not be checked');
+  expect(resultOf(await runHere(['train', '--resume', 'locked', ...unlock], folder)).kind).toBe('result');
+  expect(resultOf(await runWithdrawing(38, `${train} --out other`, ...unlock)).kind).toBe('result');
+  for (const [at, line] of [train, simulate].entries()) {
+    const stopped = await runWithdrawing(at, `${line} --out stopped-${at}`, ...unlock);
+    expect(stopped.error).toMatchObject({ code: 'not-permitted', message: expect.stringContaining('have withdrawn') });
+  }
+  const resumed = await runHere(['train', '--resume', 'stopped-0', ...unlock], folder);
+  expect(resumed.error).toMatchObject({ code: 'people-withdrawn' });
+});
+
+it('stops a hospital in a study at a withdrawal, and resumes without the patient', async () => {
+  const path = letterFile(letters(0, 40));
+  const { folder } = await withFile(path);
+  const withdrawAt = await withStoredLetters(folder, path);
+  const start = (line: string, home = 'elsewhere') => {
+    const env = { ...process.env, CLOISTER_HOME: join(folder, home) };
+    const child = spawn(process.execPath, [builtProgram('cloister'), ...line.split(' ')], { cwd: folder, env });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    let printed = '';
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text) => (printed += text));
+    return { printed: () => printed, ended: once(child, 'close').then(() => ({ code: child.exitCode, printed })) };
+  };
+  const labels = [...new Set(letters(0, 40).map(({ ward }) => ward))].join();
+  const about = '--title Wards --office Office --purpose Test --hospitals ash,birch --simulated --licence none';
+  const recipe = `--task classification --labels ${labels} --model ${join(folder, 'tiny')} --together rounds --rounds 2`;
+  const study = `study study ${about} ${recipe} --server ws://127.0.0.1:${await freePort()}`;
+  const created = await cliHere(study.split(' '), folder, join(folder, 'elsewhere'));
+  const { termsHash } = z.object({ termsHash: z.string() }).parse(JSON.parse(created.lines.at(-1) ?? ''));
+  const flags = `--approve ${termsHash} --data ${path} --text note --label ward --threads 1 --confirm-reading`;
+  const joinAsAsh = () =>
+    start(`join study/send/ash.cloister-study ${flags} --passphrase-file ${writePassphrase(folder)}`, 'store');
+
+  const first = joinAsAsh();
+  await expect.poll(first.printed, { timeout: 120_000 }).toContain('Offline');
+  await withdrawAt(2);
+  start('serve study/send/wards.cloister-server');
+  start(`join study/send/birch.cloister-study ${flags}`);
+  expect(await first.ended).toMatchObject({ code: 4, printed: expect.stringContaining('Resume the training') });
+  expect(await joinAsAsh().ended).toMatchObject({ code: 0, printed: expect.stringContaining('withdrawal: 1') });
 });

@@ -148,6 +148,11 @@ export type TaskDataset = {
     readonly person: string | undefined;
     readonly withdrawnRows: readonly number[];
     readonly facts: readonly DataNote[];
+    /**
+     * Returns true if a patient with a loaded row has refused since the rows were read. It is cheap while the refusals stay the same.
+     * @throws Failure not-permitted if that cannot be checked now, option-invalid if the user must state the kind of ID.
+     */
+    readonly hasLostPeople: () => Promise<boolean>;
   };
   /** The consent of a sample's made-up patients. Absent for all other data. */
   readonly sampleConsent?: ConsentShare;

@@ -32,7 +32,7 @@ import { ServerRequests, type ServerRequest } from './server-requests.ts';
 import { StudySchedule } from './study-schedule.ts';
 import { areSealedRecords } from '../../security/storage/sealed-records.ts';
 
-type RegisteredDataset = {
+type CheckedRows = {
   /** Checks permission and withdrawals, and charges the budget. The argument is null for anything without differential privacy. */
   readonly expectPermitted: (spent: PrivacySpend | null) => Promise<void>;
   /** The planned privacy cost of the study, with no step taken yet. It is null without differential privacy. */
@@ -41,8 +41,8 @@ type RegisteredDataset = {
 
 export type GateOptions = Discloser & {
   readonly terms: StudyTerms;
-  /** Where the rows come from. A file needs no permission. A process with `no rows` may send nothing about the hospital's data. */
-  readonly rows: RegisteredDataset | 'a file' | 'no rows';
+  /** `a file` is a sample or a simulation's file, which needs no check. A process with `no rows` may send nothing about the hospital's data. */
+  readonly rows: CheckedRows | 'a file' | 'no rows';
   /** A fingerprint of the hospital's rows. A request counts again if they have changed. */
   readonly rowsSha256: string;
   readonly journal: ResponseJournal;

@@ -1,9 +1,19 @@
 // Sets up the disclosure gate of a hospital that trains or validates in a study.
 
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
 import { effectivePrivacy, plannedPrivacySpend } from './hospital-site.ts';
 import type { Opened, ParentServices } from './open-study-resources.ts';
 import type { SwapPause } from './swap-warning.ts';
+
+/** A file has no permission and no privacy budget, but its patients can withdraw. */
+function checkOfFile({ plainFile }: Opened['model']): GateOptions['rows'] {
+  if (plainFile === undefined) return 'a file';
+  const expectPermitted = async (): Promise<void> => {
+    if (await plainFile.hasLostPeople()) throw failureFor('not-permitted', 'fileStudyWithdrawn');
+  };
+  return { expectPermitted, planned: null };
+}
 
 export function gateOf(
   opened: Opened,
@@ -19,7 +29,7 @@ export function gateOf(
     showsOwn: job.showsOwn === true,
     rows:
       job.data.dataset === null
-        ? 'a file'
+        ? checkOfFile(model)
         : {
             expectPermitted: data.expectPermitted,
             planned: plannedPrivacySpend({ ...opened, folder: folder.path }),

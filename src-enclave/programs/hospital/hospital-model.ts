@@ -75,6 +75,8 @@ export type HospitalModel = {
   readonly evaluator: Evaluator;
   readonly inputsSha256: string;
   readonly rowsKey?: GrantedDataset['rowsKey'];
+  /** Present if the rows are a plain file's. A virtual hospital leaves the check for withdrawals to its run. */
+  readonly plainFile?: GrantedDataset['plainFile'];
   /** Present if the rows are a registered dataset's, whose exact sums are recorded. A virtual hospital has none. */
   readonly sketches?: RowSketches | undefined;
   /** This hospital's contribution to the feasibility count. */
@@ -324,6 +326,7 @@ async function rowsFor(
     rowCounts: rowCounts(examples, asked.length),
     inputsSha256,
     rowsKey: dataset.rowsKey,
+    plainFile: job.data.rows === null ? dataset.plainFile : undefined,
     sketches: dataset.sketches,
     masking: terms.redactsInputs === undefined ? dataset.masking : maskingOfStudy(terms),
     notes: [

@@ -4,11 +4,13 @@
 // time, and a later withdrawal must not move a training row into the test set.
 
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { withSourceFlags } from '../../common/options/consent-flags.ts';
-import type { ReadRefusals } from '../../data/registry/known-refusals.ts';
+import { sha256OfSource } from '../../data/readers/source-digest.ts';
+import type { ReadRefusals, StoredRefusals } from '../../data/registry/known-refusals.ts';
 import { screenFile, type ScreenedFile } from '../../data/rows/plain/screen-file.ts';
 import { splitSha256 } from '../../data/rows/split.ts';
 import { mapParts, type DatasetOptions, type TaskDataset } from '../../data/rows/task-data.ts';
@@ -31,9 +33,8 @@ async function rowsInRegister(
   { path, text, pair }: FileColumns,
   screened: ScreenedFile,
   { idKind = null }: PatientChoices,
-  { refusals }: FileControls,
+  known: StoredRefusals,
 ): Promise<readonly number[]> {
-  const known = (await refusals?.()) ?? null;
   if (known === null) return [];
   if (known === 'locked') throw failureFor('vault-locked', 'refusalsLocked', { name: basename(path) });
   const { withdrawnLetters, withdrawnRows } = await import('../../data/registry/withdrawn-rows.ts');
@@ -52,8 +53,28 @@ export async function screenPatients(file: FileColumns, choices: PatientChoices,
     { path, reading, used, person, needsOnePerson: usesRecognised, consent: withSourceFlags({}, choices) },
     { signal: controls.signal, onProgress: controls.onProgress },
   );
-  const withdrawn = choices.withdrawnRows ?? (await rowsInRegister(file, screened, choices, controls));
-  return { ...screened, withdrawn, person: person ?? (usesRecognised ? screened.recognised?.name : undefined) };
+  const known = (await controls.refusals?.()) ?? null;
+  const withdrawn = choices.withdrawnRows ?? (await rowsInRegister(file, screened, choices, known));
+  return { ...screened, known, withdrawn, person: person ?? (usesRecognised ? screened.recognised?.name : undefined) };
+}
+
+type LoadedRows = { readonly sha256: string; readonly rows: ReadonlySet<number>; readonly known: StoredRefusals };
+
+/** Returns `hasLostPeople`. No patient ID is kept in memory, so the file is read again whenever the refusals have changed. */
+function lossTest(file: FileColumns, choices: PatientChoices, { signal, refusals }: FileControls, loaded: LoadedRows) {
+  let checked = loaded.known;
+  return async (): Promise<boolean> => {
+    const known = (await refusals?.()) ?? null;
+    if (known !== null && !isDeepStrictEqual(known, checked)) {
+      // The rows in memory are those of the file as it was, from which the patient may have been deleted since.
+      if (known === 'locked' || (await sha256OfSource(file.path).catch(() => null)) !== loaded.sha256)
+        throw failureFor('not-permitted', 'refusalsUnchecked', { name: basename(file.path) });
+      const { withdrawn } = await screenPatients(file, choices, { signal, refusals: async () => known });
+      if (withdrawn.some((row) => loaded.rows.has(row))) return true;
+    }
+    checked = known;
+    return false;
+  };
 }
 
 function withoutRows(dataset: TaskDataset, rows: ReadonlySet<number>): TaskDataset {
@@ -79,6 +100,7 @@ export async function loadPlainFile(
     recognised,
     isRefused,
     refusedRows: refused,
+    known,
     withdrawn,
   } = await screenPatients(options, choices, controls);
   const keepsSplit = choices.hasFileDefaults === false;
@@ -88,13 +110,16 @@ export async function loadPlainFile(
   const countIn = (rows: Iterable<number>): number => [...rows].filter((row) => inSets.has(row)).length;
   const leftOut = { refused: keepsSplit ? countIn(refused) : refused.size, withdrawn: countIn(withdrawn) };
   const isDeclined = recognised !== undefined && person === undefined;
+  const dropped = new Set([...(keepsSplit ? refused : []), ...withdrawn]);
+  const loaded = { sha256: read.sha256, rows: new Set([...inSets].filter((row) => !dropped.has(row))), known };
   return {
-    ...withoutRows(read, new Set([...(keepsSplit ? refused : []), ...withdrawn])),
+    ...withoutRows(read, dropped),
     ...(leftOut.refused + leftOut.withdrawn > 0 && { leftOut }),
     ...(isDeclined && { likelyPatients: { column: recognised.name, ids: recognised.patients } }),
     plainFile: {
       person,
       withdrawnRows: withdrawn,
+      hasLostPeople: lossTest(options, choices, controls, loaded),
       facts: [
         ...(recognised && !isDeclined ? [noteOf('patients-recognised', { column: recognised.name })] : []),
         ...leftOutNotes(leftOut),

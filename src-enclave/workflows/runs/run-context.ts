@@ -5,6 +5,7 @@ import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { privacySummaryOf, type PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { Metrics, RunEvent, RunResult, Task } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
@@ -249,7 +250,12 @@ export class RunContext {
    * callers need not. @param learning See `OpenDataset.expectPermitted`. @throws Failure not-permitted.
    */
   async permit(learning?: PrivacySpend | null): Promise<void> {
-    await this.prepared.registered?.expectPermitted(learning);
+    const { registered, plainFile, plan } = this.prepared;
+    await registered?.expectPermitted(learning);
+    if (await plainFile?.hasLostPeople())
+      throw failureFor('not-permitted', 'runWithdrawn', {
+        why: sentence('failures.refusedInFile', { name: plan.data.name }),
+      });
   }
 
   /** Writes an event to the run's folder, if the run is still permitted. @throws Failure not-permitted. */

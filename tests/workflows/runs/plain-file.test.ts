@@ -1,8 +1,9 @@
 // Tests that a plain file gets the care of an import: its patient column, its own refusals, this computer's register, and redaction.
 
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { redactSchema } from '../../../src-enclave/common/options/run-options.ts';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
 import { splitSha256 } from '../../../src-enclave/data/rows/split.ts';
@@ -197,6 +198,22 @@ it('leaves out a withdrawn patient’s letter in a file without patient IDs, and
     refusals: async () => 'locked' as const,
   });
   await expect(load(path, {}, locked)).rejects.toMatchObject({ code: 'vault-locked' });
+});
+
+it('notices a later withdrawal of one of its patients, unless it cannot check the file', async () => {
+  const site = await growingDataset({ rows: letters(0, 40) });
+  const path = letterFile(letters(0, 30));
+  const { hasLostPeople } = expectDefined((await load(path, {}, site.service.open)).plainFile, 'file');
+  await site.withdraw('035');
+  expect(await hasLostPeople()).toBe(false);
+  await site.withdraw('003');
+  expect([await hasLostPeople(), await hasLostPeople()]).toEqual([true, true]);
+  const later = await load(path, {}, site.service.open);
+  await site.withdraw('036');
+  expect(await later.plainFile?.hasLostPeople()).toBe(false);
+  copyFileSync(letterFile(letters(5, 30)), path);
+  await site.withdraw('004');
+  await expect(later.plainFile?.hasLostPeople()).rejects.toThrow('could not be checked');
 });
 
 it('asks for the kind of ID if only the IDs match', async () => {

@@ -17,6 +17,11 @@ export const plainFileFailures = {
     'Ohne die Patienten, die abgelehnt oder nicht eingewilligt haben, bleibt keine verwendbare Zeile von {{name}} übrig.',
   refusalsChanged:
     'Der Lauf in {{path}} kann nicht fortgesetzt werden, weil mangels Einwilligung jetzt andere Zeilen ausgelassen werden müssen als zu Beginn. Starten Sie einen neuen Lauf.',
+  refusedInFile: 'Patienten in {{name}} seit seinem Beginn widerrufen haben',
+  refusalsUnchecked:
+    'Das Training wurde angehalten, weil auf diesem Computer möglicherweise eine Ablehnung erfasst wurde und {{name}} nicht damit abgeglichen werden konnte. Setzen Sie das Training fort. Dabei wird die Datei erneut geprüft.',
+  fileStudyWithdrawn:
+    'Dieses Krankenhaus hat das Training angehalten, weil Patienten in seiner Datei widerrufen haben. Setzen Sie die Studie fort. Deren Zeilen werden dann ausgelassen.',
   mayMarkIdentifiers:
     'Die Entitäten in {{name}} könnten Identifikatoren sein, die ein Modell aus geschwärzten Texten nicht lernen kann. Importieren Sie die Datei als Datensatz, und wählen Sie dort, welche Identifikatoren erhalten bleiben.',
   languageNotRedacted:

@@ -24,6 +24,11 @@ export const plainFileFailures = {
   allRefused: 'No usable row of {{name}} is left without the patients who have refused or have not consented.',
   refusalsChanged:
     'The run in {{path}} cannot resume, because other rows must now be left out for lack of consent than when it began. Start a new run.',
+  refusedInFile: 'patients in {{name}} have withdrawn since it began',
+  refusalsUnchecked:
+    'Training was stopped, because a refusal may have been recorded on this computer, and {{name}} could not be checked against it. Resume the training, which checks the file again.',
+  fileStudyWithdrawn:
+    'This hospital stopped training, because patients in its file have withdrawn. Resume the study, which will leave out their rows.',
   mayMarkIdentifiers:
     'The entities in {{name}} may be identifiers, which a model cannot learn from redacted texts. Import the file as a dataset, and choose there which identifiers are kept.',
   mayMarkIdentifiers_terminal:

@@ -41,6 +41,7 @@ import { countLines, keptLines } from '../../../reports/describe-counts.ts';
 import { localTime, withLocalTimes } from '../../../reports/local-time.ts';
 import { grantJson } from '../../../security/storage/key-grant.ts';
 import { isSealedStudy } from '../../hospital/folder-identity.ts';
+import { watchForRefusals } from '../../../data/registry/locked-refusals.ts';
 import { simulatedBook, storedBook } from '../../../data/registry/member-book.ts';
 import { studyKeeper } from '../../../workflows/runs/consortium/membership.ts';
 import { offeredStudy } from './check-offers.ts';
@@ -185,11 +186,14 @@ async function join(
   if (!isComparing) await agreeToSoftware(link.folder, checked, asked);
   if (given['withoutWithdrawn'] === true) await permit?.goOnWithout();
   const stored = dataset !== null || (await isSealedStudy(link.folder)) ? await store() : null;
-  // This process cannot open the stored data once it is confined, and never learns whether the file has patient IDs.
-  const refusals = job.data.data === null ? null : await open.refusals();
+  // With a plain file, this process gives up the stored data's key before it is confined, so it cannot read a later refusal.
+  const hasNewRefusal = job.data.data === null ? null : await watchForRefusals(context.dataRoot);
+  const known = job.data.data === null ? null : await open.refusals();
   if (stored === null && terms.isSimulated) closeStore();
-  const grantKey = async (publicKey: string) =>
-    grantJson(publicKey, { key: stored?.vault.folderKey(termsHash) ?? null, refusals });
+  const grantKey = async (publicKey: string) => {
+    const refusals = (await hasNewRefusal?.()) ? 'locked' : known;
+    return grantJson(publicKey, { key: stored?.vault.folderKey(termsHash) ?? null, refusals });
+  };
   const book = terms.isSimulated ? simulatedBook(context.dataRoot, hospital) : storedBook((await store()).vault);
   const member = studyKeeper(book, checked, link.server, context.nowMs);
   await confineJoin(job, stored, asked);
