@@ -46,13 +46,13 @@ A study or simulation gets each of these wherever the tables below allow it. The
 
 | default | applies to | declined by |
 | - | - | - |
-| secure aggregation | studies and simulations with at least three hospitals | \`${decliningFlags.secureAggregation}\` |
+| secure aggregation | studies and simulations with at least two hospitals | \`${decliningFlags.secureAggregation}\` |
 | [synchronous training](methods.md#training-modes) | studies and simulations | \`${decliningFlags.together}\` |
 | pooled test results | studies | \`${decliningFlags.results}\` |
 | [differential privacy](create-a-study.md#decide-on-differential-privacy) with ε = ${studyDefaults.epsilon} | real studies with \`--unattested\` or \`--flower\` | \`${decliningFlags.epsilon}\` |
 
 The terms list the defaults that a study does without. A real study stops rather than lose secure aggregation to \`--minimum\` or on
-Flower. In a simulation or a simulated study, it also gives way to a \`--batch-size\` below 16 or a \`--minimum\` below 3.
+Flower. In a simulation or a simulated study, it also gives way to a \`--batch-size\` below 16 or a \`--minimum\` below its default.
 
 The first row that applies selects the training mode. No protection selects one.
 
@@ -60,7 +60,7 @@ The first row that applies selects the training mode. No protection selects one.
 | - | - |
 | \`study --cut\`, \`simulate --method split\` | [split](methods.md#split-studies) |
 | \`--mode\` | as chosen |
-| a setting that is impossible in one mode, such as \`--aggregate median\`, or \`--epsilon\` with two hospitals | the other mode; Cloister says why if that is rounds |
+| a setting that is impossible in one mode, such as \`--aggregate median\` | the other mode; Cloister says why if that is rounds |
 | \`--recommended\`; a real study with \`--unattested\` or \`--flower\` | synchronous |
 | \`--rounds\`, \`--epochs\`, \`--method shielded\` | rounds |
 | a \`--bandwidth\` that is too slow for steps, except on Flower | rounds |

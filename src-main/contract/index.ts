@@ -107,7 +107,7 @@ export * from '../../src-enclave/common/schemas/results/case-figures.ts';
 export * from '../../src-enclave/common/i18n/case-messages.ts';
 export type { CaseFigures, Measure } from '../../src-enclave/common/schemas/results/metrics.ts';
 export * from '../../src-enclave/common/schemas/results/confidence-intervals.ts';
-export { minHospitalsInSum, isSecure } from '../../src-enclave/common/wire/aggregation-rule.ts';
+export { isSecure } from '../../src-enclave/common/wire/aggregation-rule.ts';
 export * from '../../src-enclave/common/i18n/finding-messages.ts';
 export * from '../../src-enclave/common/i18n/hospital-names.ts';
 export * from '../../src-enclave/common/i18n/mistake-messages.ts';

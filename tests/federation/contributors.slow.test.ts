@@ -32,6 +32,7 @@ const closed = {
 } satisfies SumTerms;
 const limited: SumTerms = { ...closed, recipe: { federation: { aggregation: { ...secure, mostRows: 40 } } } };
 const open: SumTerms = { ...closed, mayAddHospitals: true };
+const pair: SumTerms = { ...open, hospitals: ['ash', 'birch'], minimumHospitals: 2 };
 
 /** Asks these hospitals for one step at weights of zero, so that their sum is only noise. */
 async function step(
@@ -102,6 +103,18 @@ describe('a hospital’s share of the DP noise', () => {
     expect(privacyLossEpsilon([{ ...schedule, noiseMultiplier: seen }], 1e-5)).toBeLessThan(3);
   });
 
+  it('keeps ε 3 against the other of two hospitals, which can subtract its own noise', async () => {
+    const schedule = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
+    const { noiseMultiplier } = planNoise(schedule, 3, 1e-5);
+    const { sum } = await step(pair, { ash: 100, birch: 100 }, (id) => ({
+      ...schedule,
+      noiseMultiplier: id === 'ash' ? noiseMultiplier : 0,
+      key: async () => Buffer.alloc(32, id),
+      journal: null,
+    }));
+    expect(Math.abs(Math.hypot(...sum) / Math.sqrt(width) / 2 ** 16 / noiseMultiplier - 1)).toBeLessThan(0.1);
+  });
+
   it.each([
     ['ash', named, 1 / 2],
     ['ash', [...named, 'x', 'y'], 1 / 2],
@@ -124,6 +137,15 @@ describe('a hospital', () => {
         'training',
       ),
     ).toBe(2);
+  });
+
+  it.each<[string, SumTerms, Record<string, number>]>([
+    ['alone in a study of two', pair, { ash: 40 }],
+    ['with one other in a larger study', { ...open, minimumHospitals: 2 }, { ash: 40, birch: 40 }],
+    ['with one other on an unattested server', { ...pair, unattested: { serverKey: 'key' } }, { ash: 40, birch: 40 }],
+    ['with one other on Flower', { ...pair, flower: { app: 'a'.repeat(64) } }, { ash: 40, birch: 40 }],
+  ])('refuses a step %s', async (_name, terms, rows) => {
+    await expect(step(terms, rows, () => null)).rejects.toThrow(/fewer hospitals than the terms require/);
   });
 
   it('refuses a step with a member that closed terms do not name', async () => {
@@ -212,6 +234,11 @@ describe('the terms shown to a hospital', () => {
     expect(text).toContain('Unless all hospitals compare and confirm that code');
     expect(text).not.toMatch(/issues the hospitals’ keys|Each later hospital/);
     expect(said({ ...pooled, ownKeys: true, mayAddHospitals: true })).toContain('Each later hospital changes the code');
+  });
+
+  it('say that one of two hospitals can work out the other’s update', () => {
+    expect(said({ ...pooled, hospitals: pair.hospitals, minimumHospitals: 2 })).toContain('by subtracting its own');
+    expect(said(pooled)).not.toContain('by subtracting its own');
   });
 
   it('say what histograms reveal, also if the terms are from an earlier release', () => {

@@ -90,8 +90,8 @@ it('checks the protections of a study, and says what the server can see', async 
     const terms = existsSync(file) ? termsSchema.parse(JSON.parse(readFileSync(file, 'utf8'))) : null;
     return { terms, said: `${context.stdout.text}${context.stderr.text}`.replaceAll(/\s+/g, ' ') };
   }
-  expect((await study('--together steps', 'ash,birch')).said).toContain(
-    'The server sees each hospital’s gradients. Secure aggregation would hide that, but needs at least 3 hospitals.',
+  expect((await study('--together steps', 'ash')).said).toContain(
+    'The server sees each hospital’s gradients. Secure aggregation would hide that, but needs at least 2 hospitals.',
   );
   const { terms, said } = await study('--together steps --epsilon 3');
   expect(terms).toMatchObject({
@@ -100,8 +100,8 @@ it('checks the protections of a study, and says what the server can see', async 
   });
   expect(terms?.recipe.restarts).toBeNull();
   expect(said).not.toContain('The server sees each');
-  expect((await study('--together steps --epsilon 3', 'ash,birch')).said).toMatch(
-    /Secure aggregation needs three hospitals/,
+  expect((await study('--together steps --epsilon 3', 'ash')).said).toMatch(
+    /One hospital cannot be combined with secure aggregation/,
   );
   expect((await study('--together steps --epsilon 3 --batch 8')).said).toMatch(
     /--batch cannot be combined with --epsilon/,

@@ -30,7 +30,7 @@ const within = ({ min, max }: { readonly min: number; readonly max: number }) =>
 const trainingMethodSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.enum(['federated', 'shielded']),
-    /** True to use synchronous training with secure aggregation, provided that there are enough hospitals for it. */
+    /** True to use synchronous training with secure aggregation. */
     isMasked: z.boolean().optional(),
   }),
   z.strictObject({

@@ -3,7 +3,7 @@
 
 import type { z } from 'zod';
 import { splitNames } from '../schemas/study/name-lists.ts';
-import { aggregationProblem } from '../wire/aggregation-rule.ts';
+import { aggregationProblem, minSecureSum } from '../wire/aggregation-rule.ts';
 import { acceleratorProblem } from './accelerator-options.ts';
 import type { commandOptions } from './commands.ts';
 import type { ChosenIn } from './option-schemas.ts';
@@ -113,6 +113,7 @@ export function expectCombinable(choices: Combined): void {
   if (command !== 'simulate' || !hospitals || !aggregate || !adapter || !task) return;
   const problem = aggregationProblem(aggregate, {
     contributions: hospitals,
+    minSecureSum: minSecureSum(hospitals, choices),
     adapter,
     hasDora: choices.dora === true,
     hasLabels: supports(task, 'label-counts'),

@@ -3,7 +3,7 @@
 
 import { acceptsDescriptions, minPeopleNeeded, type NoisyRun } from '../schemas/dp/noise-costs.ts';
 import { hasLabelSets, labelsWholeTexts } from '../schemas/tasks/index.ts';
-import { defaultAggregation, minHospitalsInSum, type AggregationRule } from '../wire/aggregation-rule.ts';
+import { defaultAggregation, minSecureSum, type AggregationRule } from '../wire/aggregation-rule.ts';
 import { minRowsInSum } from '../wire/masked-steps.ts';
 import { reasonText, refusalsOf } from './combinations/refusals.ts';
 import { splitFlag, type Choices } from './combinations/settings.ts';
@@ -71,12 +71,11 @@ function secureRule({ aggregate, unattested }: Stated): AggregationRule {
 function obstaclesTo(candidate: Candidate, stated: Stated): readonly string[] {
   const mayGiveWay = candidate.secureAggregation && !isReal(stated) && securitiesOf(stated).length > 1;
   const hasSmallBatch = candidate.together === 'steps' && (stated.batch ?? Infinity) < minRowsInSum;
+  const minimum = minSecureSum(stated.hospitals ?? Infinity, stated);
   return [
     ...refusalsOf({ ...stated, ...candidate }).map(({ reason }) => reasonText(reason)),
     mayGiveWay && hasSmallBatch && `It needs a --batch-size of at least ${minRowsInSum}.`,
-    mayGiveWay &&
-      (stated.minimum ?? Infinity) < minHospitalsInSum &&
-      `It needs a --minimum of at least ${minHospitalsInSum}.`,
+    mayGiveWay && (stated.minimum ?? Infinity) < minimum && `It needs a --minimum of at least ${minimum}.`,
   ].filter((obstacle) => obstacle !== false);
 }
 

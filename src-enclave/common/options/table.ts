@@ -436,7 +436,7 @@ export const studyOptions = {
   secureAggregation: protectionOptions.secureAggregation,
   minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
     otherwise:
-      '3; 2 without secure aggregation; all if a real study has neither an attested server nor differential privacy',
+      '3; 2 with two hospitals or without secure aggregation; all if a real study has neither an attested server nor differential privacy',
   }),
   deadline: parsed(
     '<seconds>',

@@ -68,14 +68,16 @@ function minContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule' | 
 export const isRobust = (aggregation: Aggregation): boolean =>
   aggregation !== 'fedavg' && minContributions(aggregation) > 1;
 
-/**
- * The minimum number of hospitals for secure aggregation. With two, each could subtract its own contribution from the sum and learn the
- * other's.
- */
+/** The smallest sum that hides a hospital from the others. With two, each can subtract its own contribution and learn the other's. */
 export const minHospitalsInSum = 3;
+
+/** Returns the smallest secure sum that a study may have. Two hospitals learn each other's update from any average, but the server need not. */
+export const minSecureSum = (hospitals: number, server: { unattested?: unknown; flower?: unknown }): number =>
+  hospitals < minHospitalsInSum && !server.unattested && !server.flower ? 2 : minHospitalsInSum;
 
 type AggregationSetting = {
   readonly contributions: number;
+  readonly minSecureSum: number;
   readonly adapter: string;
   readonly hasDora: boolean;
   readonly hasLabels: boolean;
@@ -100,8 +102,8 @@ export function aggregationProblem(aggregation: Aggregation, setting: Aggregatio
   if (secure === true) {
     if (rule !== 'mean' || adjustsLosses === true)
       return `cannot combine secure with ${rule === 'mean' ? 'adjusted' : rule}, which needs each hospital’s values: with secure aggregation, the server sees only the total`;
-    if (setting.contributions < minHospitalsInSum)
-      return `needs at least ${minHospitalsInSum} hospitals in every ${setting.isInSteps ? 'step' : 'round'} for secure aggregation: with two, each could subtract its own update from the total and see the other’s`;
+    if (setting.contributions < setting.minSecureSum)
+      return `needs at least ${setting.minSecureSum} hospitals in every ${setting.isInSteps ? 'step' : 'round'} for secure aggregation, because a smaller sum could reveal a hospital’s update`;
   }
   const fewest = minContributions(aggregation);
   return setting.contributions < fewest

@@ -64,7 +64,10 @@ function whatWasSent(terms: StudyTerms, { participation }: ResultModel): string 
   if (mode === 'split')
     return `Hospitals sent the hidden states${linear?.words ? ' and the words' : ''} of their texts, and the server trained on them (split training).`;
   const sent = { rounds: 'their adapters after each round', steps: 'a gradient in each step' }[mode];
-  const how = isSecure ? ' with secure aggregation: the server saw only their total' : ', which the server could read';
+  const pair = terms.minimumHospitals === 2 ? '. In a total of two, each could work out the other’s part' : '';
+  const how = isSecure
+    ? ` with secure aggregation: the server saw only their total${pair}`
+    : ', which the server could read';
   if (participation === null || participation === 'unknown')
     return `The terms let hospitals send ${isLinearOnly ? 'sums for the linear stage' : `${sent}${how}`}.`;
   return participation.stages

@@ -130,6 +130,7 @@ function trainingSentences(
     !['not-needed', 'few-labels', 'not-judged', 'not-reached'].includes(fineTuning ?? '');
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
   const isLinearOnly = linear !== null && mode !== 'split' && (linear.isFinal === true || fineTuning === 'not-reached');
+  const hasSums = mode !== 'central' && !isLinearOnly && isSecure(aggregation);
   return [
     mode === 'central'
       ? methods.modes.central
@@ -139,7 +140,8 @@ function trainingSentences(
     ...sayStages(training, language),
     training.participation === 'unknown' && methods.asPlanned,
     !isPlain && methods.aggregation({ rule: aggregationNames(aggregation) }),
-    mode !== 'central' && !isLinearOnly && isSecure(aggregation) && methods.secure,
+    hasSums && methods.secure,
+    hasSums && training.hospitals === 2 && methods.securePair,
     from !== null && methods.from({ name: from }),
     linear && (linear.words ? methods.linearWithWords : methods.linear),
     linear?.hasIntercepts === true && methods.intercepts,

@@ -21,10 +21,11 @@ function consentLines({ plan: { data }, sampleConsent, language, say }: RunView)
 function simulationLines({ plan, protections, say: { protections: say } }: RunView): readonly string[] {
   const { federation } = plan.recipe;
   if (federation === null) return [];
+  const secure = plan.federation?.hospitals.length === 2 ? `${say.secure} ${say.securePair}` : say.secure;
   return [
     protections.has('attestation') ? say.attestation : say.noAttestation,
     protections.has('pads') ? say.pads : say.noPads,
-    isSecure(federation.aggregation) ? say.secure : say.notSecure,
+    isSecure(federation.aggregation) ? secure : say.notSecure,
   ];
 }
 

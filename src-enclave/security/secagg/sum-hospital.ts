@@ -13,6 +13,7 @@ import {
   needsAllMembers,
   type SumRule,
 } from '../../common/schemas/study/contributors.ts';
+import { minHospitalsInSum } from '../../common/wire/aggregation-rule.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
 import { sumQuestionSchema, type PublicKeys, type SumAnswer, type SumQuestion } from '../../common/wire/secure-sum.ts';
 import type { UnmaskedInput } from './masks.ts';
@@ -312,8 +313,10 @@ function expectSafeSum(
     throw new UnsafeQuestion('sent an inconsistent list of the hospitals in the sum');
   if (counted.length < hospital.fewest || !isConnected(shares.ring, new Set(counted))) throw tooFew(hospital.fewest);
   const others = memory.opened.filter((before) => before.length !== counted.length || !isAmong(before, counted));
-  if (others.length > 1 || others.some((before) => isolatesBySubtraction(before, counted, hospital.fewest)))
-    throw new UnsafeQuestion(`asked for sums that differ by fewer than ${hospital.fewest} hospitals`);
+  // A third hospital can join a study whose sums need only two. The sums of all three pairs would reveal every input.
+  const gap = Math.max(hospital.fewest, minHospitalsInSum);
+  if (others.length > 1 || others.some((before) => isolatesBySubtraction(before, counted, gap)))
+    throw new UnsafeQuestion(`asked for sums that differ by fewer than ${gap} hospitals`);
   const view = viewOf(hospital, shares, masked, context);
   return { view, sum: statementOf(view, counted) };
 }

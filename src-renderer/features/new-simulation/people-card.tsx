@@ -1,7 +1,7 @@
 // Lets the user choose whether a run uses differential privacy, and shows the dataset's privacy budget if it has one.
 
 import type { ReactElement } from 'react';
-import { minHospitalsInSum, samples } from '../../../src-main/contract/index.ts';
+import { samples } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
@@ -43,7 +43,7 @@ export function DifferentialPrivacyCard({
   const { task, labels } = registered ?? sample ?? { task: 'classification', labels: [] };
   const rows = entry === undefined ? sample?.train : entry.rowsLeft.train;
   const people = rows === undefined ? null : Math.min(rows, registered?.statistics.people || rows);
-  const isShared = method?.isMasked === true && hospitals >= minHospitalsInSum;
+  const isShared = method?.isMasked === true;
   const noise = method === null || method.kind === 'split' ? 'once' : isShared ? 'shares' : 'each';
   return (
     <Card title={t('privacy.choice.title')}>

@@ -151,8 +151,10 @@ export function repeatedForm(terms: StudyTerms, roles: StudyRoles, known: Repeti
   // The terms may name the model by a path on another computer.
   const copies = models.filter(({ sha256 }) => sha256 === terms.model.sha256);
   const { name: model } = copies.find(({ name }) => name === terms.model.name) ?? copies[0] ?? terms.model;
+  // Two hospitals could not have secure aggregation up to release 0.5.0, so its absence may not have been a choice.
+  const ofPair = terms.hospitals.length === 2 && { secureAggregation: undefined };
   return {
-    ...formOfOptions({ ...optionsOfTerms(terms), model, office, title: datedTitle(terms.title, known) }),
+    ...formOfOptions({ ...optionsOfTerms(terms), ...ofPair, model, office, title: datedTitle(terms.title, known) }),
     server: terms.isSimulated ? addressHere(offices) : '',
     ...(roles.office && hasConsortium(roles.office) && terms.channel !== 'pad' && inConsortiumOf(roles.office)),
   };

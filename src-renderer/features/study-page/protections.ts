@@ -11,6 +11,7 @@ import type { VerdictKind } from '../../components/verdict-shape.tsx';
 
 const verdicts = {
   secure: 'proved',
+  securePair: 'caution',
   notSecure: 'caution',
   split: 'caution',
   private: 'proved',
@@ -36,7 +37,8 @@ function trainingProtections(terms: StudyTerms, study: StudyView | null): readon
   const { mode, isSecure, privacy, counts } = decodeTerms(terms);
   if (study?.validates || counts?.given !== undefined) return [];
   const ownPrivacy = typeof study?.hidingEpsilon === 'number' ? 'ownPrivate' : 'notPrivate';
-  return [mode === 'split' ? 'split' : isSecure ? 'secure' : 'notSecure', privacy ? 'private' : ownPrivacy];
+  const secure = terms.minimumHospitals === 2 ? 'securePair' : 'secure';
+  return [mode === 'split' ? 'split' : isSecure ? secure : 'notSecure', privacy ? 'private' : ownPrivacy];
 }
 
 /** A hospital or office exchanges nothing with a server that fails the attestation which the terms require. */

@@ -59,6 +59,7 @@ const examples = (command: Command): Partial<Record<Setting, string>> => ({
   keepModel: '--cut 1 --keep-model',
   simulation: '--no-local',
   fewHospitals: command === 'study' ? '--hospitals ash,birch' : '--hospitals 2',
+  tooFewForSum: command === 'study' ? '--hospitals ash' : '--hospitals 1',
   fewValidators: '--validators fir',
   validators: '--validators fir',
   results: '--results pooled',

@@ -64,7 +64,8 @@ describe('a study', () => {
     ['--simulated', 'steps secure pooled'],
     ['--recommended --rounds 2', 'steps secure pooled'],
     ['--batch 4', 'steps secure pooled'],
-    ['--hospitals ash,birch', 'steps pooled'],
+    ['--hospitals ash,birch', 'steps secure pooled'],
+    ['--hospitals ash,birch --minimum 2 --epsilon 3', 'steps secure pooled ε=3'],
     ['--hospitals ash', 'steps'],
     ['--cut 1', 'split pooled'],
     ['--cut 1 --keep-model', 'split'],
@@ -84,6 +85,7 @@ describe('a study', () => {
 
   it.each([
     ['--no-secure-aggregation', 'steps pooled', 'secure aggregation'],
+    ['--hospitals ash,birch --no-secure-aggregation', 'steps pooled', 'secure aggregation'],
     ['--together rounds', 'rounds secure pooled', 'synchronous training'],
     ['--results none', 'steps secure', 'pooled test results'],
     ['--unattested --no-differential-privacy', 'steps secure pooled', 'differential privacy'],
@@ -115,8 +117,8 @@ describe('a study', () => {
   });
 
   it('says why it trains in rounds where synchronous training is impossible', async () => {
-    const flags = { ...about, ...tiny, ...flagsOf(`${learned} --hospitals ash,birch --epsilon 3`) };
-    expect((await planStudy(flags, machine)).whyInRounds).toContain('needs three hospitals');
+    const flags = { ...about, ...tiny, ...flagsOf(`${learned} --batch 8 --epsilon 3`) };
+    expect((await planStudy(flags, machine)).whyInRounds).toContain('samples a fixed fraction');
   });
 
   it.each([
@@ -130,6 +132,8 @@ describe('a study', () => {
     [`${flower} ${described} --together rounds`, /pass --no-secure-aggregation/],
     [`${flower} ${described} --hospitals ash,birch`, /pass --no-secure-aggregation/],
     ['--minimum 2', /pass --no-secure-aggregation/],
+    ['--minimum 2 --secure-aggregation', /at least 3 hospitals in every step/],
+    ['--hospitals ash,birch --minimum 1 --simulated --secure-aggregation', /at least 2 hospitals in every step/],
     ['--epsilon 3 --no-differential-privacy', /contradicts/],
     ['--aggregate secure --no-secure-aggregation', /contradicts/],
     ['--results none --validators elm', /contradicts/],
@@ -157,7 +161,7 @@ describe('a study', () => {
   it.each([
     ['', '', 'steps secure pooled'],
     ['--hospitals 2', '', 'steps secure pooled'],
-    ['', '--hospitals ash,birch', 'steps pooled'],
+    ['', '--hospitals ash,birch', 'steps secure pooled'],
     ['--no-secure-aggregation', '', 'steps pooled'],
     ['--together rounds', '', 'rounds secure pooled'],
     ['', '--unattested', 'steps secure pooled ε=3'],
@@ -222,8 +226,9 @@ describe('a simulation', () => {
     ['--aggregate secure', null, true],
     ['--rounds 2', 'rounds', true],
     ['--no-secure-aggregation', null, false],
-    ['--hospitals 2', null, false],
-    ['--hospitals 2 --epsilon 3', 'rounds', false],
+    ['--hospitals 1', null, false],
+    ['--hospitals 2', null, true],
+    ['--hospitals 2 --epsilon 3', null, true],
     ['--aggregate median', 'rounds', false],
   ])('applies the defaults to "%s"', (line, together, hasSums) => {
     const options = simulation(line);
@@ -242,6 +247,8 @@ describe('a simulation', () => {
     ['--epsilon 3', '--epsilon 3 --together rounds --no-secure-aggregation'],
     ['--aggregate fedadam', '--aggregate fedadam --no-secure-aggregation'],
     ['--aggregate fedadam', '--aggregate fedadam'],
+    ['--hospitals 2', '--hospitals 2 --no-secure-aggregation'],
+    ['--hospitals 2 --epsilon 3', '--hospitals 2 --epsilon 3 --together rounds --no-secure-aggregation'],
   ])('resumes with "%s" under the settings "%s" that it began with', async (line, began) => {
     const resume = temporaryFolder();
     const { declinesSecureAggregation: _declines, ...saved } = simulation(began);

@@ -24,7 +24,6 @@ it.each<[Partial<StudyForm>, string]>([
   [{ hospitals: 'ash\nbirch\na\u202Eb' }, 'hospitals hiddenCharacter a<U+202E>b'],
   [{ hospitals: 'St Anna\nSt. Anna\nash' }, 'hospitals namesAlike St. Anna'],
   [{ hospitals: 'ash' }, 'hospitals fewHospitals '],
-  [{ hospitals: 'ash\nbirch' }, 'hospitals combination secureNeedsThree'],
   [{ validators: 'Köln', results: 'pooled' }, 'validators nameTwice Köln'],
   [{ validators: 'elm' }, 'results needsResults '],
   [{ compareAlone: true, results: 'pooled', epsilon: 8 }, 'results combination dpLocalOnly'],

@@ -56,6 +56,7 @@ describe('an aggregation rule as a user types it', () => {
 describe('secure aggregation', () => {
   const setting = {
     contributions: 3,
+    minSecureSum: 3,
     adapter: 'lora',
     hasDora: false,
     hasLabels: true,

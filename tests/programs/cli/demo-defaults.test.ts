@@ -37,7 +37,8 @@ it.each([
   [{ method: 'shielded' }, true],
   [{ aggregate: 'secure' }, true],
   [{ adapter: 'prefix' }, true],
-  [{ hospitals: '2' }, false],
+  [{ hospitals: '2' }, true],
+  [{ hospitals: '1' }, false],
   [{ method: 'split' }, false],
   [{ aggregate: 'median' }, false],
   [{ batch: '8' }, false],
@@ -58,7 +59,7 @@ it('lets the user’s sample, model and channel, and the linear extractor, overr
 });
 
 it('refuses a protection that was asked for and cannot be applied', () => {
-  expect(() => parse({ demo: true, secureAggregation: true, hospitals: '2' })).toThrow(/hospitals/);
+  expect(() => parse({ demo: true, secureAggregation: true, hospitals: '1' })).toThrow(/hospitals/);
 });
 
 it('adds no protection to a run of an earlier release', async () => {

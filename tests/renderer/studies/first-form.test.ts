@@ -73,6 +73,12 @@ it('names the hospital that repeats a study as its office, unless this computer 
   expect(repeatedForm(terms, { ...atCedar, office: officeRecord() }, repetition).office).toBe('Birch research office');
 });
 
+it('offers secure aggregation when it repeats a study of two hospitals, which may have had no choice', () => {
+  const repeated = (hospitals: string[]) => repeatedForm(sampleTerms({ hospitals }), atCedar, repetition);
+  expect(repeated(['ash', 'birch']).secureAggregation).toBe(true);
+  expect(repeated(['ash', 'birch', 'cedar']).secureAggregation).toBe(false);
+});
+
 const longTitle = 'Delirium in the discharge letters of patients after a hip replacement';
 
 it.each([

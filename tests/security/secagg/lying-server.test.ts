@@ -111,6 +111,20 @@ it('gets a second sum only if it differs from the first by at least three hospit
   expect(addUp(members.slice(0, 3), honestly, 3)).toEqual(sumOf(members.slice(0, 3)));
 });
 
+it('gets the sum of only one pair once a third hospital has joined a study of two', () => {
+  const members = membersOf(3, random, 2);
+  const addPair = (from: number) => {
+    const [pair, place] = [members.slice(from, from + 2), { round: 1, attempt: from + 1 }];
+    const sum = beginSum(pair, 2, place);
+    for (; ; sum.advance()) {
+      for (const member of pair) askOne(sum, member, random, place);
+      if (sum.stage === 'open') return sum.open();
+    }
+  };
+  expect(addPair(0)).toEqual(sumOf(members.slice(0, 2)));
+  expect(() => addPair(1)).toThrow('differ by fewer than 3 hospitals');
+});
+
 it('cannot fill a sum with hospitals that closed terms do not name', () => {
   const members = membersOf(3, random);
   const only = [...idsOf(members.slice(0, 2)), 'another'];

@@ -41,6 +41,16 @@ it('includes a hospital that drops out after sending its contribution, but not o
   expect(sum.open()).toEqual(sumOf([first, ...others]));
 });
 
+it.each(['keys', 'shares', 'masked', 'agree', 'open'])('opens no sum of two if one drops out at %s', (stage) => {
+  const random = createRandom(6);
+  const members = membersOf(2, random, 2);
+  const sum = beginSum(members, 2);
+  for (; sum.stage !== stage; sum.advance()) for (const member of members) askOne(sum, member, random);
+  askOne(sum, expectDefined(members[0], 'member'), random);
+  sum.drop('hospital-1');
+  expect([sum.canProceed(), sum.canStillComplete(), sum.open()]).toEqual([false, false, null]);
+});
+
 it('shares secrets with only 64 neighbours in a sum of 70 hospitals', () => {
   const random = createRandom(5);
   const members = membersOf(70, random, 60);

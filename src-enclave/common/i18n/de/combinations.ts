@@ -55,8 +55,8 @@ export const combinations = {
   faultsNeedProcesses: 'Störungen lassen sich bei einem geteilten Modell nicht simulieren.',
   secureHidesUpdates:
     'Diese Regel braucht das Update oder die Label-Anzahlen jedes Krankenhauses. Bei sicherer Aggregation sieht der Server aber nur die Summe.',
-  secureNeedsThree:
-    'Sichere Aggregation braucht drei Krankenhäuser. Bei zweien könnte jedes sein Update von der Summe abziehen und das des anderen sehen.',
+  secureNeedsHospitals:
+    'Sichere Aggregation braucht drei Krankenhäuser in jeder Summe. Zwei genügen nur in einer Studie zweier Krankenhäuser auf einem attestierten Server.',
   stepsAverage:
     'Synchrones Training mittelt immer die Gradienten der Krankenhäuser. Trainieren Sie stattdessen in Runden.',
   ruleNeedsLora: 'Diese Regeln arbeiten mit den beiden Faktoren von LoRA ohne DoRA.',

@@ -62,6 +62,7 @@ export const methods = {
   aggregation: 'Die Einstellungen der Aggregation waren „{{rule}}“.',
   secure:
     'Durch sichere Aggregation (Bonawitz et al. 2017) sah der Server nur die Summe der Updates aller Krankenhäuser.',
+  securePair: 'Jedes der beiden Krankenhäuser konnte aus dieser Summe das Update des anderen errechnen.',
   from: 'Das Training begann mit dem früheren Adapter {{name}}.',
   linear:
     'Zuerst wurde eine klassengewichtete logistische Regression an die Text-Embeddings des eingefrorenen Modells angepasst.',

@@ -195,6 +195,7 @@ export const report = {
     pads: 'Vorab geteilte One-Time-Pads: Sie verschlüsselten die Verbindungen. Beide Exemplare jedes Schlüsselbuchs lagen auf diesem Computer.',
     noPads: 'Vorab geteilte One-Time-Pads: Dieser Lauf hat keine aufgezeichnet.',
     secure: 'Sichere Aggregation: Der Server sah nur die Summe der Updates aller Krankenhäuser.',
+    securePair: 'Bei zwei Krankenhäusern konnte jedes aus dieser Summe das Update des anderen errechnen.',
     notSecure:
       'Sichere Aggregation: Sie wurde nicht genutzt. Der Server konnte daher lesen, was jedes Krankenhaus für das Training sendete.',
   },

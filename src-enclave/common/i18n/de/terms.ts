@@ -172,6 +172,7 @@ export const terms = {
     'mit wie vielen Zeilen jedes Krankenhaus trainiert hat, welchen mittleren Verlust es gegebenenfalls gesendet hat,',
   alone:
     'eine Runde kann mit dem Update eines einzigen Krankenhauses enden, das alle anderen dann unverändert erhalten',
+  pair: 'eine Summe kann nur zwei Krankenhäuser umfassen, auch wenn später weitere beitreten. Sichere Aggregation verbirgt Ihr Update dann vor dem Server, aber das andere Krankenhaus kann es errechnen, indem es sein eigenes abzieht',
   wordTable:
     'die Wort-Embeddings werden trainiert: Wer den Adapter hat, kann erkennen, welche Wörter in den Texten standen',
   declined: {

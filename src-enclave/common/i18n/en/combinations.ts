@@ -46,8 +46,8 @@ export const combinations = {
   faultsNeedProcesses: 'Fault injection is not implemented for split training.',
   secureHidesUpdates:
     'This rule needs each hospital’s update or label counts, but with secure aggregation the server sees only the total.',
-  secureNeedsThree:
-    'Secure aggregation needs three hospitals. With two, each could subtract its own update from the total and see the other’s.',
+  secureNeedsHospitals:
+    'Secure aggregation needs three hospitals in every sum. Two are enough only in a study of two hospitals on an attested server.',
   stepsAverage: 'Synchronous training always averages the hospitals’ gradients. Train in rounds instead.',
   ruleNeedsLora: 'These rules work on the two factors of LoRA without DoRA.',
   dpGradients:

@@ -59,6 +59,7 @@ export const methods = {
   },
   aggregation: 'The aggregation settings were “{{rule}}”.',
   secure: 'With secure aggregation (Bonawitz et al. 2017), the server saw only the total of the hospitals’ updates.',
+  securePair: 'Each of the two hospitals could derive the other’s update from that total.',
   from: 'Training started from the earlier adapter {{name}}.',
   linear: 'First, a class-balanced logistic regression was fitted on the frozen model’s text embeddings.',
   linearWithWords:

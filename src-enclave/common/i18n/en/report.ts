@@ -191,6 +191,7 @@ export const report = {
     pads: 'Pre-shared one-time pads: they encrypted the connections. Both copies of each pad book were on this computer.',
     noPads: 'Pre-shared one-time pads: this run recorded none.',
     secure: 'Secure aggregation: the server saw only the total of all hospitals’ updates.',
+    securePair: 'With two hospitals, each could work out the other’s update from that total.',
     notSecure: 'Secure aggregation: it was not used, so the server could read what each hospital sent for training.',
   },
   people: {

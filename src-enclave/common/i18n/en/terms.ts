@@ -166,6 +166,7 @@ export const terms = {
   allGave: 'how many rows all hospitals trained on in total',
   eachGave: 'how many rows each hospital trained on, any mean loss that it sent,',
   alone: 'a round can end with only one hospital’s update, which all the others then receive unchanged',
+  pair: 'a sum can have only two hospitals, even if more join later. Secure aggregation then hides your update from the server, but the other hospital can work it out by subtracting its own',
   wordTable: 'the word embeddings are trained, so anyone who has the adapter can tell which words were in the texts',
   declined: {
     list: 'this study does without these defaults: {{defaults, list}}',

@@ -5,14 +5,14 @@ import { linearForm } from '../reading.ts';
 import { decodeTerms, type StudyTerms } from '../../schemas/study/study.ts';
 import { linearModel } from '../../schemas/tasks/fields/options.ts';
 import type { Task } from '../../schemas/tasks/index.ts';
-import { defaultAggregation, minHospitalsInSum } from '../../wire/aggregation-rule.ts';
+import { defaultAggregation } from '../../wire/aggregation-rule.ts';
 import type { Choices } from './settings.ts';
 
 export const secureAggregation = { ...defaultAggregation, secure: true } as const;
 
-/** True if the app's simulation uses synchronous training with secure aggregation. With too few hospitals, the form turns that off. */
-export const simulatesSecurely = ({ method, hospitals }: Pick<SimulationChoice, 'method' | 'hospitals'>): boolean =>
-  method.kind !== 'split' && method.isMasked === true && hospitals >= minHospitalsInSum;
+/** True if the app's simulation uses synchronous training with secure aggregation. */
+export const simulatesSecurely = ({ method }: Pick<SimulationChoice, 'method'>): boolean =>
+  method.kind !== 'split' && method.isMasked === true;
 
 /** True for a stored shielded choice that does not say whether it uses secure aggregation. It keeps training in rounds, as `--method shielded` does. */
 export const isShieldedInRounds = (method: SimulationChoice['method']): boolean =>

@@ -4,7 +4,7 @@
 import { flagOf } from '../option.ts';
 import { isLinearExtractor } from '../../schemas/tasks/fields/options.ts';
 import { hasFields, type Task } from '../../schemas/tasks/index.ts';
-import { minHospitalsInSum, needsRounds, type AggregationRule } from '../../wire/aggregation-rule.ts';
+import { minHospitalsInSum, minSecureSum, needsRounds, type AggregationRule } from '../../wire/aggregation-rule.ts';
 import { keepsModelOnServer, type ModelOwner } from '../model-owner.ts';
 import { ifChosenNames } from '../recorded.ts';
 
@@ -179,6 +179,13 @@ const definitions = {
   simulation: phrase('a simulation', ({ command }) => command === 'simulate'),
   joining: phrase('a study', ({ command }) => command === 'join'),
   fewHospitals: phrase('fewer than three hospitals', ({ hospitals }) => isFew(hospitals)),
+  tooFewForSum: {
+    title: 'one hospital, or two without an attested server',
+    chosenBy: ({ hospitals, ...server }) =>
+      !!hospitals &&
+      hospitals < minSecureSum(hospitals, server) &&
+      (hospitals === 1 ? 'one hospital' : 'two hospitals'),
+  },
   fewValidators: phrase('one or two validation-only hospitals', ({ validators }) => isFew(validators)),
   feasibility: flag('--feasibility', ({ feasibility }) => feasibility),
   results: {

@@ -74,7 +74,7 @@ export const rules: readonly Rule[] = [
 
   // Aggregation
   inherent('secureHidesUpdates', ['individualRule', 'adjusted'], ['secure']),
-  inherent('secureNeedsThree', ['fewHospitals'], ['secure']),
+  inherent('secureNeedsHospitals', ['tooFewForSum'], ['secure']),
   notImplemented('stepsAverage', ['roundRule'], ['steps']),
   inherent('ruleNeedsLora', ['head', 'prefix', 'prompt', 'dora'], ['loraRule']),
 

@@ -1,6 +1,6 @@
 // Decides whether a study that has lost a hospital can be continued as a further study of the remaining ones.
 
-import { minHospitalsInSum } from '../../wire/aggregation-rule.ts';
+import { minSecureSum } from '../../wire/aggregation-rule.ts';
 import { decodeTerms } from './decode-terms.ts';
 import type { OfficeView } from './office.ts';
 import type { Ending } from './standing.ts';
@@ -23,7 +23,7 @@ export type Continuation = {
   readonly obstacle: ContinuationObstacle | null;
   readonly hospitals: readonly string[];
   readonly left: readonly string[];
-  /** The fewest hospitals that the further study needs. */
+  /** The fewest hospitals that the further study needs. A study that began with three or more never continues with secure sums of two. */
   readonly minimum: number;
   /** The rounds that remain. */
   readonly rounds: number;
@@ -49,7 +49,7 @@ export function continuationOf(
   const left = trainers.flatMap(({ hospital, state }) => (state === 'left' ? hospital : []));
   const everyone = new Set([...terms.hospitals, ...trainers.map(({ hospital }) => hospital)]);
   const hospitals = [...everyone].filter((hospital) => !left.includes(hospital));
-  const [minimum, rounds] = [isSecure ? minHospitalsInSum : 2, planned - roundsDone];
+  const [minimum, rounds] = [isSecure ? minSecureSum(terms.hospitals.length, terms) : 2, planned - roundsDone];
   const obstacles: readonly (ContinuationObstacle | false | null)[] = [
     obstacleInTerms(terms),
     left.length === 0 && 'continueNobodyLeft',

@@ -1,7 +1,7 @@
 // The rules that protect a hospital in secure aggregation: how many hospitals must contribute to a sum, which ones may, and how much DP-SGD
 // noise each adds. They follow from the terms that the hospital approved, and nothing that the server says can weaken them.
 
-import { minHospitalsInSum, isSecure, type Aggregation } from '../../wire/aggregation-rule.ts';
+import { minHospitalsInSum, minSecureSum, isSecure, type Aggregation } from '../../wire/aggregation-rule.ts';
 import { namedFor, type CountTopic } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';
 import { isUnattested } from './unattested.ts';
@@ -24,7 +24,7 @@ export function minContributors(terms: SumTerms, sum: SumKind): number {
   // Counts have no noise, so an unattested server could subtract a total without one hospital from another total with it.
   if (sum !== 'training')
     return Math.min(isUnattested(terms) ? Infinity : minHospitalsInSum, namedFor(terms, sum).length);
-  return Math.max(terms.minimumHospitals, hasSecureSums(terms) ? minHospitalsInSum : 1);
+  return Math.max(terms.minimumHospitals, hasSecureSums(terms) ? minSecureSum(terms.hospitals.length, terms) : 1);
 }
 
 export type SumRule = {

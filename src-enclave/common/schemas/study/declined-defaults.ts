@@ -3,7 +3,7 @@
 
 import { sentence, type Sentence } from '../../i18n/sentence.ts';
 import type { StudyDefault } from '../../options/study-defaults.ts';
-import { minHospitalsInSum } from '../../wire/aggregation-rule.ts';
+import { minSecureSum } from '../../wire/aggregation-rule.ts';
 import { decodeTerms } from './decode-terms.ts';
 import type { StudyTerms } from './stored-terms.ts';
 import { isUnattested } from './unattested.ts';
@@ -12,7 +12,7 @@ function declinedDefaults(terms: StudyTerms): readonly StudyDefault[] {
   const { mode, isSecure, hospitals, counts, flower, keepsModel, privacy } = decodeTerms(terms);
   // A validation study trains nothing, and always reports results.
   if (counts?.given !== undefined) return [];
-  const hasSums = hospitals.length >= minHospitalsInSum;
+  const hasSums = hospitals.length >= minSecureSum(hospitals.length, terms);
   const declined: Readonly<Record<StudyDefault, boolean>> = {
     secureAggregation: !isSecure && mode !== 'split' && hasSums,
     together: mode === 'rounds' && (hasSums || !(flower ?? privacy)),

@@ -11,6 +11,7 @@ import {
   defaultAggregation,
   isRobust,
   isSecure,
+  minSecureSum,
 } from '../../wire/aggregation-rule.ts';
 import { supports } from '../tasks/index.ts';
 import { defaultMinimum, flagsOfOptions, type StudyOptions } from './study-options.ts';
@@ -138,6 +139,7 @@ function conflictsOf(options: StudyOptions): readonly string[] {
     options.targetSensitivity !== undefined && lacksLinearStage && 'targetSensitivity',
     aggregationProblem(rule, {
       contributions: minimum,
+      minSecureSum: minSecureSum(hospitals, options),
       adapter,
       hasDora: options.dora === true,
       hasLabels: supports(task, 'label-counts'),

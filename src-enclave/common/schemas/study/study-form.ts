@@ -251,6 +251,7 @@ const fieldOf: Partial<Record<Setting, FormProblem['field']>> = {
   pad: 'channel',
   linearExtractor: 'model',
   fewHospitals: 'hospitals',
+  tooFewForSum: 'hospitals',
   fewValidators: 'validators',
   byHospital: 'results',
   compareAlone: 'results',

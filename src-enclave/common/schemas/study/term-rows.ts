@@ -143,6 +143,7 @@ export function termRows(
         }),
     ],
     ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],
+    ['caution', isSecure && terms.minimumHospitals === 2 && sentence('terms.pair')],
     ['caution', trainsEmbeddings(recipe) && sentence('terms.wordTable')],
     ...(privacy ? privacyRows(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
     ...cautions,

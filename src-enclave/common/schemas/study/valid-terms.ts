@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { formerTermsSchema, migrateTerms } from '../../../migrations/terms.ts';
-import { aggregationProblem } from '../../wire/aggregation-rule.ts';
+import { aggregationProblem, minSecureSum } from '../../wire/aggregation-rule.ts';
 import { scheduleOfSplit } from '../recipe.ts';
 import { hasFields, supports } from '../tasks/index.ts';
 import { countsProblem, everyoneIn } from './count-terms.ts';
@@ -113,6 +113,7 @@ function problemsOf(terms: StudyTerms): readonly Problem[] {
   const { recipe, mode, aggregation, minimumHospitals } = decoded;
   const ofAggregation = aggregationProblem(aggregation, {
     contributions: minimumHospitals,
+    minSecureSum: minSecureSum(terms.hospitals.length, terms),
     adapter: recipe.adapter,
     hasDora: recipe.dora === true,
     hasLabels: supports(recipe.task, 'label-counts'),

@@ -13,12 +13,7 @@ import type { GivenFlags } from '../invocation.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withEarlierFlags } from '../train/from-adapter-flags.ts';
 import { parseTrainOptions, parse, parseSimulateOptions, withDefaultModel } from '../train/parse-options.ts';
-import {
-  defaultAggregation,
-  isSecure,
-  minHospitalsInSum,
-  type Aggregation,
-} from '../../../common/wire/aggregation-rule.ts';
+import { defaultAggregation, isSecure, minSecureSum, type Aggregation } from '../../../common/wire/aggregation-rule.ts';
 import { studySchema, type TrainOptions } from '../../../common/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { requiredText, optionalText } from '../read-flags.ts';
@@ -80,8 +75,9 @@ function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number):
 /** A real study stops rather than lose secure aggregation as a side effect of another flag. @throws Failure option-invalid. */
 function expectSecurePossible(choices: Choices, minimum: number | null): void {
   const [first] = refusalsOf(choices);
-  const reason = first?.reason ?? (minimum !== null && minimum < minHospitalsInSum ? 'secureNeedsThree' : null);
-  if (reason !== 'secureNeedsThree' && reason !== 'flowerAggregates') return;
+  const isTooLow = minimum !== null && minimum < minSecureSum(choices.hospitals ?? Infinity, choices);
+  const reason = first?.reason ?? (isTooLow ? 'secureNeedsHospitals' : null);
+  if (reason !== 'secureNeedsHospitals' && reason !== 'flowerAggregates') return;
   throw failureFor('option-invalid', 'secureImpossible', { reason: { code: `combinations.${reason}` } });
 }
 

@@ -32,7 +32,7 @@ import { confirmationCode } from '../../../common/schemas/study/key-code.ts';
 import { invitedDays } from '../../../common/schemas/study/invited-days.ts';
 import { decodeTerms, studyFiles, type InvitationBody, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import { isUnattested, noPolicy } from '../../../common/schemas/study/unattested.ts';
-import { minHospitalsInSum } from '../../../common/wire/aggregation-rule.ts';
+import { minSecureSum } from '../../../common/wire/aggregation-rule.ts';
 import { estimateCost } from '../../../workflows/studies/estimate-cost.ts';
 import { usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
 import { describeEstimate } from './describe-cost.ts';
@@ -193,9 +193,10 @@ function padBookAdvice(path: string, terms: StudyTerms): readonly string[] {
 /** Returns a note that the server sees each hospital's update, if the study has too few hospitals for secure aggregation. */
 function secureAggregationHint(terms: StudyTerms): readonly string[] {
   const { mode, steps, hospitals, flower, counts } = decodeTerms(terms);
-  if (hospitals.length >= minHospitalsInSum || counts?.given !== undefined || mode === 'split') return [];
+  const minimum = minSecureSum(hospitals.length, terms);
+  if (hospitals.length >= minimum || counts?.given !== undefined || mode === 'split') return [];
   const seen = `${flower ? 'The SuperLink’s operator' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
-  return ['', `${seen}. Secure aggregation would hide that, but needs at least ${minHospitalsInSum} hospitals.`];
+  return ['', `${seen}. Secure aggregation would hide that, but needs at least ${minimum} hospitals.`];
 }
 
 const filesToSend = (terms: StudyTerms, { forOperator, invitations }: SentFiles): readonly string[] => [

@@ -9,6 +9,10 @@ export const finishedStudy: Translation<typeof english> = {
   protected: 'Wie die Studie geschützt war',
   protections: {
     secure: { title: 'Sichere Aggregation', text: 'Der Server sah nur die Summe der Updates der Krankenhäuser.' },
+    securePair: {
+      title: 'Sichere Aggregation ab zwei Krankenhäusern',
+      text: 'Der Server sah nur die Summe der Updates. Aus einer Summe von zweien konnte jedes Krankenhaus das Update des anderen errechnen.',
+    },
     notSecure: { title: 'Keine sichere Aggregation', text: 'Der Server konnte die Updates jedes Krankenhauses lesen.' },
     split: {
       title: 'Split-Training',

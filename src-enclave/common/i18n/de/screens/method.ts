@@ -23,7 +23,7 @@ export const method: Translation<typeof english> = {
     'Bei Methode 1 rechnet ein nicht vertrauenswürdiger Beschleuniger mit maskierten Werten, bei Methode 2 trainiert der Server die späteren Schichten (Huang et al., arXiv 2401.09796).',
   masks: 'Sichere Aggregation verwenden',
   masksHelp:
-    'Der Server sieht nur die Summe der Updates aller Krankenhäuser. Erfordert mindestens drei Krankenhäuser. Differential Privacy, falls gewählt, kostet dann weniger Genauigkeit.',
+    'Der Server sieht nur die Summe der Updates aller Krankenhäuser. Bei zwei Krankenhäusern kann jedes das Update des anderen errechnen. Bei mehr als zweien kostet Differential Privacy weniger Genauigkeit.',
   splitLeaves:
     'Bei Split-Training senden Krankenhäuser Hidden States, aus denen sich der Text rekonstruieren lässt. Sie werden verschlüsselt und in einer echten Studie nur an einen Server gesendet, der die Hardware-Attestierung besteht.',
   combinedSplit:

@@ -110,7 +110,7 @@ export const newStudy: Translation<typeof english> = {
   protection: 'Datenschutz und Sicherheit',
   masks: 'Nur die Summe',
   masksHelp:
-    'Sichere Aggregation: Der Server sieht nur die Summe aller Krankenhäuser. Dafür sind mindestens drei nötig.',
+    'Sichere Aggregation: Der Server sieht nur die Summe aller Krankenhäuser. Bei zwei Krankenhäusern kann jedes das Update des anderen errechnen.',
   sealed: 'Das Update jedes Krankenhauses',
   sealedHelp: 'Updates werden verschlüsselt übertragen; der Server kann sie lesen.',
   keystream: 'AES-256',

@@ -6,6 +6,10 @@ export const finishedStudy = {
   protected: 'How the study was protected',
   protections: {
     secure: { title: 'Secure aggregation', text: 'The server saw only the total of the hospitals’ updates.' },
+    securePair: {
+      title: 'Secure aggregation of two or more hospitals',
+      text: 'The server saw only the total of the updates. In a total of two, each hospital could work out the other’s update.',
+    },
     notSecure: { title: 'No secure aggregation', text: 'The server could read each hospital’s updates.' },
     split: { title: 'Split training', text: 'The server received hidden states, from which texts can be recovered.' },
     private: {

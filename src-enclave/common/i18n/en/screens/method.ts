@@ -20,7 +20,7 @@ export const method = {
     'Method 1 lets an untrusted accelerator compute on masked values, and method 2 trains the later layers on the server (Huang et al., arXiv 2401.09796).',
   masks: 'Use secure aggregation',
   masksHelp:
-    'The server sees only the total of all hospitals’ updates. Requires at least three hospitals. Differential privacy, if used, then costs less accuracy.',
+    'The server sees only the total of all hospitals’ updates. With two hospitals, each can work out the other’s update. With more, differential privacy costs less accuracy.',
   splitLeaves:
     'In split training, hospitals send hidden states, from which the text can be reconstructed. They are encrypted and, in a real study, sent only to a server that passes hardware attestation.',
   // Shown in a run's record, in place of the aggregation rule.

@@ -101,7 +101,8 @@ export const newStudy = {
   results: { pooled: 'Total of all hospitals', 'by-hospital': 'Total, and each hospital that agrees', none: 'None' },
   protection: 'Privacy and security',
   masks: 'Only the total',
-  masksHelp: 'Secure aggregation: the server sees only the total of all hospitals. It needs three hospitals or more.',
+  masksHelp:
+    'Secure aggregation: the server sees only the total of all hospitals. With two hospitals, each can work out the other’s update.',
   sealed: 'Each hospital’s update',
   sealedHelp: 'Updates are encrypted in transit, and the server can read them.',
   keystream: 'AES-256',
