@@ -120,13 +120,13 @@ async function makeStudy(app: RunningApp): Promise<void> {
   await type(page, 'Purpose', 'To find patients who had a delirium.');
   await type(page, 'Definition of label 2', 'Confused or disoriented during the stay');
   await page.getByText('Classification head only', { exact: true }).click();
-  await type(page, 'Training hospitals', 'Northfield\nSt. Anna');
+  await type(page, 'Training hospitals', 'Northfield');
   await type(page, 'Validation-only hospitals', 'Lakeside');
   await page.getByText('Count rows and labels first').click();
   await page.getByText('Simulated, on this computer').click();
   await type(page, 'Server address', `ws://127.0.0.1:${await freePort()}`);
   await press(page, 'Review terms');
-  await see(page, 'Secure aggregation needs three hospitals. With two');
+  await see(page, 'Enter at least two hospitals');
   await type(page, 'Training hospitals', 'Northfield\nSt. Anna\nRiverside');
   await press(page, 'Review terms');
   await see(page, 'The server sees only totals of 3 or more hospitals');

@@ -7,7 +7,7 @@ import type { SumQuestion } from '../../../src-enclave/common/wire/secure-sum.ts
 import { isConnected } from '../../../src-enclave/security/secagg/neighbours.ts';
 import { respond, sumMemorySchema } from '../../../src-enclave/security/secagg/sum-hospital.ts';
 import { aggregate, statementMac } from '../../../src-enclave/security/secagg/sum-view.ts';
-import { beginSum, bytesFrom, hidden, membersOf, sumOf, type Member } from './summing.ts';
+import { askOne, beginSum, bytesFrom, hidden, membersOf, sumOf, type Member } from './summing.ts';
 
 const random = createRandom(7);
 /** The question as hospital number `index` gets it; null: it is not asked. */
