@@ -100,9 +100,7 @@ it('checks the protections of a study, and says what the server can see', async 
   });
   expect(terms?.recipe.restarts).toBeNull();
   expect(said).not.toContain('The server sees each');
-  expect((await study('--together steps --epsilon 3', 'ash')).said).toMatch(
-    /One hospital cannot be combined with secure aggregation/,
-  );
+  expect((await study('--together steps --epsilon 3', 'ash')).said).toMatch(/Secure aggregation needs three hospitals/);
   expect((await study('--together steps --epsilon 3 --batch 8')).said).toMatch(
     /--batch cannot be combined with --epsilon/,
   );

@@ -256,4 +256,14 @@ describe('a simulation', () => {
     const { options } = await chosenOptions(parseSimulateOptions({ ...flagsOf(line), resume }, machine));
     expect([options.together, options.aggregate]).toEqual([saved.together, saved.aggregate]);
   });
+
+  it('resumes a run of two hospitals in the app without the secure aggregation that it could not have', async () => {
+    const run = temporaryFolder();
+    const { declinesSecureAggregation: _declines, ...saved } = simulation('--hospitals 2 --no-secure-aggregation');
+    writeFileSync(join(run, 'options.json'), JSON.stringify(saved));
+    const choice = simulationChoiceSchema.parse({ method: usualMethod, hospitals: 2 });
+    const asked = optionsOf(choice, run, { cores: 1, modelsFolder: '' });
+    const { options } = await chosenOptions({ ...asked, resume: { kind: 'folder', path: run } });
+    expect(options).toMatchObject({ together: null, aggregate: saved.aggregate, secureAggregation: false });
+  });
 });

@@ -82,7 +82,7 @@ it.each(cases)('%s reads the planned rows, and reports them', async (line) => {
 
 it.each([0, 4])('reports that a very small hospital was read more often (task %i)', async (task) => {
   const { plan, read, reported } = await rowsReadBy(
-    `simulate --no-local --hospitals 2 --partition dirichlet:0.5 --mode steps --epochs 2 ${tasks[task]}`,
+    `simulate --no-local --no-secure-aggregation --hospitals 2 --partition dirichlet:0.5 --mode steps --epochs 2 ${tasks[task]}`,
   );
   const smallest = Math.min(...(plan.federation?.hospitals ?? []).map(({ examples }) => examples));
   const times = [...new Set(read)].map((text) => read.filter((other) => other === text).length);

@@ -59,9 +59,9 @@ it('estimates first, resumes where it stopped, and runs only what is missing', a
   const { methods } = resumed.result();
   expect(methods.map((one) => [one.method, one['serverSees'], one['isShielded'], one.bytes > 0])).toEqual([
     ['local', null, false, false],
-    ['plain', 'updates', false, true],
-    ['shielded', 'updates', true, true],
-    ['shielded-prefix', 'updates', true, true],
+    ['plain', 'totals', false, true],
+    ['shielded', 'totals', true, true],
+    ['shielded-prefix', 'totals', true, true],
     ['split', 'texts', false, true],
     ['split-spf', 'texts', false, true],
   ]);

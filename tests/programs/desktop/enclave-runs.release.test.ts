@@ -24,6 +24,7 @@ import { writeUnusableMark } from '../../../src-enclave/ml/model/adapters/unusab
 const choice: SimulationChoice = {
   ...sampleSimulation,
   model: 'tiny',
+  method: { kind: 'federated' },
   hospitals: 2,
   rounds: 4,
   maxTokens: 16,
