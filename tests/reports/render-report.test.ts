@@ -87,6 +87,16 @@ describe('renderReport', () => {
     expect(page).toContain('299,112');
   });
 
+  it.each([2, 3])('says that the total reveals a hospital’s update only to one of two: %i', (count) => {
+    const aggregation = { rule: 'mean', secure: true } as const;
+    const events = simulateEvents({ hospitals: ['Ash', 'Birch', 'Cedar'].slice(0, count) }).map((event) =>
+      event.kind === 'started'
+        ? { ...event, plan: changedPlan(event.plan, { federation: { mode: 'rounds', rounds: 3, aggregation } }) }
+        : event,
+    );
+    expect(renderReport(events).includes('each could work out the other')).toBe(count === 2);
+  });
+
   it('names the hospitals as the app does, and states consent and the protections', () => {
     const sampleConsent = { isRecorded: true, usable: 128, patients: 140 };
     const events = simulateEvents({ hospitals: ['hospital-1', 'hospital-13'] }).map((event) =>

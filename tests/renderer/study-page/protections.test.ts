@@ -23,6 +23,7 @@ it('lists the protections that a study did without', () => {
     'encrypted',
   ]);
   expect(idsOf(study, { aggregation: 'fedavg' })).toContain('notSecure');
+  expect(idsOf(study, { minimumHospitals: 2 })).toContain('securePair');
 });
 
 it('says what this hospital did, which the study office does not know', () => {
