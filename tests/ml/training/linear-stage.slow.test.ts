@@ -73,8 +73,8 @@ function metricsOf(shape: Shape, { model: { adapter, words, decision } }: KeptMo
   return evaluatorOf({ task, labels }).judge(logits, test, decision).metrics;
 }
 
-describe.each([shapes.binary, shapes['multi-label']])(
-  'hospitals with different prevalences (multi-label: $isMultiLabel)',
+describe.each([shapes.binary, shapes['multi-label'], { ...shapes['multi-label'], revision: 5 as const }])(
+  'hospitals with different prevalences (multi-label: $isMultiLabel, revision $revision)',
   (shape) => {
     const rowsAt = (letterhead: string, positives: number): EncodedText[] => {
       const all = linearRows(shape, 1000, 1000 * positives, 0.5);

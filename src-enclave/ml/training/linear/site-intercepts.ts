@@ -4,7 +4,6 @@
 //
 // An intercept is computed from label counts instead of being fitted, so a response still depends only on the request.
 
-import { isForManyLabels, revisionFor } from '../../../common/wire/linear-sums.ts';
 import { hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { vectorOf, type NamedTensor } from '../../../common/base/named-tensors.ts';
@@ -26,7 +25,7 @@ export type WithIntercepts = { readonly hasIntercepts?: boolean | undefined };
 
 /** With more than two classes, intercepts would leave nothing to tell apart the classes that no single hospital has together. */
 export function interceptTerms({ task, labels }: { readonly task: Task; readonly labels: readonly string[] }) {
-  const hasIntercepts = hasLabelSets(task) ? !isForManyLabels({ revision: revisionFor(labels) }) : labels.length === 2;
+  const hasIntercepts = hasLabelSets(task) || labels.length === 2;
   return hasIntercepts && { hasIntercepts };
 }
 

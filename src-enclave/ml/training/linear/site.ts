@@ -142,7 +142,15 @@ export class BagSite {
       targets: targetsOf(outputs, text),
     }));
     const [features, each] = [this.#features.bind(this), this.#each.bind(this)];
-    this.#many = new ManyLabelSums({ outputs, people: byPerson(rows), features, each, progress: () => this.#progress });
+    const groups = this.#trainingGroups.bind(this, outputs);
+    this.#many = new ManyLabelSums({
+      outputs,
+      people: byPerson(rows),
+      features,
+      groups,
+      each,
+      progress: () => this.#progress,
+    });
   }
 
   /** Runs a fit on this site's rows alone. @throws Failure cancelled. */
@@ -279,9 +287,7 @@ export class BagSite {
     const balanced = tensorIn(tensors, 'labelWeights', 2 * count).values;
     const [wide, narrow]: [Float64Array[], Float64Array[]] = [[], []];
     const { train } = this.#options;
-    const groups = await this.#remembered('groups', [query.positive, tensors.get(priorTensor)?.values.join(',')], () =>
-      this.#byIntercepts(outputs, tensors, train),
-    );
+    const groups = await this.#trainingGroups(outputs, tensors);
     for (const part of query.parts) {
       const { rows, weights: shared, cells } = await this.#model(part, tensors, count);
       const labelWeights = part === 'keywords' ? balanced.map(() => 1) : balanced;
@@ -348,6 +354,12 @@ export class BagSite {
         withIntercepts(blend, intercepts, outputCount(outputs)),
       );
     return { wide: blends.map((blend) => totalOf(groups.map((group) => sumsOf(blend, group)))) };
+  }
+
+  #trainingGroups(outputs: Outputs, tensors: NamedTensors): Promise<readonly InterceptGroup[]> {
+    return this.#remembered('groups', [outputs.positive, tensors.get(priorTensor)?.values.join(',')], () =>
+      this.#byIntercepts(outputs, tensors, this.#options.train),
+    );
   }
 
   #byIntercepts(outputs: Outputs, tensors: NamedTensors, texts: Texts): readonly InterceptGroup[] {

@@ -12,6 +12,7 @@ import { inLockstep, minimise, type Evaluation, type Position } from '../lbfgs.t
 import { isSoftmax } from '../outputs.ts';
 import { evaluationLimit, kindOf, penaltyOf, type FittedPart, type PartsOptions, type RowFacts } from '../parts.ts';
 import { weighted, type Rescaling } from '../rescaling.ts';
+import { interceptTensors } from '../site-intercepts.ts';
 import { sum, wideUnits, type Fit } from '../sums.ts';
 import { informationOfCommonest, selectTerms, type Selection } from './select-terms.ts';
 import { byTerm } from './transpose.ts';
@@ -151,7 +152,7 @@ export function* fitColumns(options: PartsOptions, facts: RowFacts): Fit<readonl
     ]);
     const { wide, narrow } = yield* sum(
       { kind: 'gradient', positive: null, parts: open.map(({ name }) => name) },
-      [['labelWeights', labelWeights], ...tensors],
+      [['labelWeights', labelWeights], ...interceptTensors(options, outputs, facts.counts), ...tensors],
       { wide: open.length * searches, narrow: sumBy(open, (part) => startOf(part, searches)) },
     );
     const [nextLoss, nextGradient] = [reader(wide), reader(narrow)];

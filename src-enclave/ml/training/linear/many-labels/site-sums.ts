@@ -11,6 +11,7 @@ import type { LinearPart } from '../../../../common/wire/linear-sums.ts';
 import { crossEntropy, isSoftmax, type Outputs } from '../outputs.ts';
 import { malformed, tensorIn } from '../request-tensors.ts';
 import { blendSums, histogramSums, type ScoredRow, type SiteRow } from '../site-gradients.ts';
+import { withIntercepts, type InterceptGroup } from '../site-intercepts.ts';
 import type { Loss } from '../site-jobs.ts';
 import { folds, toWide, type Sums } from '../sums.ts';
 import { countsOfLabel, maxBlockWords, pack, packedLength } from './packed-counts.ts';
@@ -24,10 +25,14 @@ type Site = {
     part: LinearPart,
     tensors: NamedTensors,
   ) => Promise<{ readonly rows: Pick<(readonly SparseRow[])[], 'at'>; readonly width: number }>;
+  /** Groups the rows' indices by their hospitals' intercepts. */
+  readonly groups: (tensors: NamedTensors) => Promise<readonly InterceptGroup[]>;
   /** Maps items, with pauses for the event loop. */
   readonly each: <Item, Result>(items: readonly Item[], work: (item: Item) => Result) => Promise<Result[]>;
   readonly progress: () => JobControls;
 };
+
+type Shifted = Pick<InterceptGroup, 'intercepts'>;
 
 const rowsScoredAtOnce = 256;
 
@@ -51,17 +56,18 @@ function addLabelLosses(
 }
 
 export const columnGradientJob: Job<
-  Loss & { readonly model: PortableModel },
+  Loss & Shifted & { readonly model: PortableModel },
   Pick<SiteRow, 'targets'> & { readonly windows: readonly SparseRow[] },
   void,
   readonly [losses: Float64Array, gradient: Int32Array]
 > = {
   name: 'column-gradient',
-  open: async ({ outputs, labelWeights, units, model: given }) => {
+  open: async ({ outputs, labelWeights, units, intercepts, model: given }) => {
     const [model, losses] = [await loadModel(given), new Float64Array(isSoftmax(outputs) ? 1 : outputs.classes)];
     return {
       each: ({ targets, windows }) => {
         const { logits: slopes, addGradient } = model.score(windows);
+        intercepts?.forEach((intercept, label) => (slopes[label] = (slopes[label] ?? 0) + intercept));
         if (isSoftmax(outputs))
           losses[0] = (losses[0] ?? 0) + toWide(crossEntropy(outputs, slopes, targets, labelWeights));
         else addLabelLosses(slopes, targets, labelWeights, losses);
@@ -78,7 +84,7 @@ export const columnGradientJob: Job<
 };
 
 /** Adds `earlier`, which may be empty, to `sums`, and returns `sums`. */
-function plus(sums: IntegerSums, earlier: IntegerSums): IntegerSums {
+function plus<Total extends IntegerSums>(sums: Total, earlier: IntegerSums): Total {
   for (const [blend, part] of earlier.entries()) {
     const total = expectDefined(sums[blend], 'total');
     for (let at = 0; at < part.length; at++) total[at] = (total[at] ?? 0) + (part[at] ?? 0);
@@ -87,7 +93,7 @@ function plus(sums: IntegerSums, earlier: IntegerSums): IntegerSums {
 }
 
 export const columnBlendJob: Job<
-  {
+  Shifted & {
     readonly kind: 'blend' | 'histogram';
     readonly outputs: Outputs;
     readonly coefficients: Float32Array;
@@ -97,14 +103,14 @@ export const columnBlendJob: Job<
   void
 > = {
   name: 'column-blend',
-  open: async ({ kind, outputs, coefficients, models: given }) => {
+  open: async ({ kind, outputs, coefficients, intercepts, models: given }) => {
     const [models, size] = [await Promise.all(given.map(loadModel)), (given.length + 1) * outputs.classes];
     const sumsOf = (rows: readonly ScoredRow[]) =>
       Array.from({ length: coefficients.length / size }, (_, at) =>
         (kind === 'blend' ? blendSums : histogramSums)(
           outputs,
           rows,
-          coefficients.subarray(at * size, (at + 1) * size),
+          withIntercepts(coefficients.subarray(at * size, (at + 1) * size), intercepts, outputs.classes),
         ),
       );
     const scored: ScoredRow[] = [];
@@ -181,16 +187,26 @@ export class ManyLabelSums {
     const { outputs, progress } = this.#site;
     const labelWeights = tensorIn(tensors, 'labelWeights', 2 * outputs.classes).values;
     const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
+    const groups = await this.#groups(tensors);
     for (const part of parts) {
       const { rows, models, load } = await this.#models(part, tensors);
       const [units = 0] = tensorIn(tensors, `${part}/units`, 1).values;
       for (let at = 0; at < models; at++) {
         const context = { outputs, labelWeights, units, model: load(at) };
-        const [losses, gradient] = await sumInParallel(columnGradientJob, context, {
-          ...progress(),
-          items: this.#rows.filter(({ fold }) => at !== fold + 1),
-          inputOf: ({ index, targets }) => ({ targets, windows: rows.at(index) ?? [] }),
-        });
+        const sums = [];
+        for (const { intercepts, own } of groups)
+          sums.push(
+            await sumInParallel(
+              columnGradientJob,
+              { ...context, intercepts },
+              {
+                ...progress(),
+                items: own.filter(({ fold }) => at !== fold + 1),
+                inputOf: ({ index, targets }) => ({ targets, windows: rows.at(index) ?? [] }),
+              },
+            ),
+          );
+        const [losses, gradient] = sums.reduce((total, other) => plus(total, other));
         wide.push(losses);
         narrow.push(gradient);
       }
@@ -204,16 +220,19 @@ export class ManyLabelSums {
     const { values: coefficients } = tensorIn(tensors, 'coefficients');
     const all = await Promise.all(parts.map((part) => this.#models(part, tensors)));
     if (all.some(({ models }) => models !== folds + 1)) throw malformed();
+    // Histograms calibrate the published model, which has no intercepts.
+    const groups = kind === 'blend' ? await this.#groups(tensors) : [{ intercepts: null, own: this.#rows }];
     let totals: IntegerSums = [];
-    for (let fold = 0; fold < folds; fold++) {
-      const context = { kind, outputs, coefficients, models: all.map(({ load }) => load(fold + 1)) };
-      const ofFold = await sumInParallel(columnBlendJob, context, {
-        ...progress(),
-        items: this.#rows.filter((row) => row.fold === fold),
-        inputOf: ({ index, targets }) => ({ targets, parts: all.map(({ rows }) => rows.at(index) ?? []) }),
-      });
-      totals = plus(ofFold, totals);
-    }
+    for (let fold = 0; fold < folds; fold++)
+      for (const { intercepts, own } of groups) {
+        const context = { kind, outputs, coefficients, intercepts, models: all.map(({ load }) => load(fold + 1)) };
+        const ofFold = await sumInParallel(columnBlendJob, context, {
+          ...progress(),
+          items: own.filter((row) => row.fold === fold),
+          inputOf: ({ index, targets }) => ({ targets, parts: all.map(({ rows }) => rows.at(index) ?? []) }),
+        });
+        totals = plus(ofFold, totals);
+      }
     return kind === 'blend' ? { wide: totals } : { narrow: totals };
   }
 
@@ -234,6 +253,13 @@ export class ManyLabelSums {
       }
     }
     return scored;
+  }
+
+  async #groups(tensors: NamedTensors) {
+    return (await this.#site.groups(tensors)).map(({ intercepts, rows }) => {
+      const indices = new Set(rows);
+      return { intercepts, own: this.#rows.filter(({ index }) => indices.has(index)) };
+    });
   }
 
   async #models(part: LinearPart, tensors: NamedTensors) {
