@@ -198,6 +198,7 @@ const textFields: Readonly<Record<keyof CutText, Content>> = {
   label: states,
   answer: states,
   spans: states,
+  corruptions: states,
   labels: states,
   tags: states,
   windows: states,

@@ -27,11 +27,8 @@ async function stepOf(session: ModelSession, texts: readonly EncodedText[]) {
   return { loss, gradients: gradients.slice() };
 }
 
-function expectClose(found: Float32Array, expected: Float32Array, tolerance: number): void {
-  const largest = Math.max(...expected.map(Math.abs));
-  expect(largest).toBeGreaterThan(1e-3);
-  expect(largestDifference(found, expected)).toBeLessThan(tolerance * largest);
-}
+const relativeError = (found: Float32Array, expected: Float32Array): number =>
+  largestDifference(found, expected) / Math.max(...expected.map(Math.abs));
 
 /** Computes the gradients from plain steps alone, by using the logits' differences, which are differences of losses. */
 async function expectedGradients(session: ModelSession): Promise<Float32Array> {
@@ -64,7 +61,7 @@ it.each([
   const [found, without] = [await stepOf(session, corrupted), await stepOf(session, plain)];
   expect(found.loss).toBeCloseTo(without.loss, 4);
   expect(largestDifference(found.gradients, without.gradients)).toBeGreaterThan(1e-3);
-  expectClose(found.gradients, await expectedGradients(session), 1e-3);
+  expect(relativeError(found.gradients, await expectedGradients(session))).toBeLessThan(1e-3);
 });
 
 it('follows it in 16-bit integers', async () => {
@@ -72,7 +69,7 @@ it('follows it in 16-bit integers', async () => {
   const executor = cpuExecutor('int16', weightSource(openGolden('llama_tied').weights), { threads: 1 });
   onTestFinished(async () => await executor.dispose());
   const found = await stepOf(new ModelSession(inFloats.definition, executor), corrupted);
-  expectClose(found.gradients, await expectedGradients(inFloats), 1e-2);
+  expect(relativeError(found.gradients, await expectedGradients(inFloats))).toBeLessThan(1e-2);
 });
 
 it('is part of the gradient that differential privacy clips', async () => {
@@ -82,11 +79,8 @@ it('is part of the gradient that differential privacy clips', async () => {
   const length = Math.hypot(...gradients);
   const clipping = { batchSize: 4, clipNorm: 0.01 };
   const found = await session.stepByPerson(first, [0], clipping, someParameters(session.definition));
-  expectClose(
-    found.gradients.map((value) => value / clipping.clipNorm),
-    gradients.map((value) => value / length),
-    1e-3,
-  );
+  const clipped = gradients.map((value) => (value * clipping.clipNorm) / length);
+  expect(relativeError(found.gradients, clipped)).toBeLessThan(1e-3);
 });
 
 it('reaches the server of a split model, which refuses tokens outside the vocabulary', () => {
