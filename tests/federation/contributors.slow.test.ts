@@ -254,7 +254,10 @@ describe('the terms shown to a hospital', () => {
   it.each([
     [{}, []],
     [{ trainRows: 15 }, ['it has 15 training rows']],
-    [{ testRows: 4 }, ['it has 4 test rows and needs at least 5. There will be pooled results only if 3 other']],
+    [
+      { testRows: 4 },
+      ['it has 4 test rows and needs at least 5. Pooled results need 3 hospitals, so without this one'],
+    ],
     [
       { hospital: 'elm', validates: true, trainRows: 0, testRows: 9 },
       ['it has 9 test rows and needs at least 10. Add'],
@@ -265,5 +268,11 @@ describe('the terms shown to a hospital', () => {
     expect(hospitalWarnings(pooled, place).map(({ says }) => renderMessage(says))).toEqual(
       expected.map((part) => expect.stringContaining(part)),
     );
+  });
+
+  it('say that a small hospital’s study still has pooled results if there are enough others', () => {
+    const place = { hospital: 'ash', trainRows: 16, testRows: 4, hasOwnEpsilon: false };
+    const [warning] = hospitalWarnings({ ...pooled, hospitals: [...named, 'fir'] }, place);
+    expect(warning && renderMessage(warning.says)).toContain('only if 3 other hospitals contribute');
   });
 });

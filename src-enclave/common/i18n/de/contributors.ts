@@ -22,6 +22,7 @@ export const contributors = {
   fewTestRows:
     'Dieses Krankenhaus ist zu klein, um zu den Kennzahlen der Studie beizutragen: Es hat {{rows}} Testzeilen und braucht mindestens {{needed}}. {{consequence}}Ergänzen Sie Zeilen, oder informieren Sie die Studienleitung',
   othersNeeded: 'Gepoolte Kennzahlen gibt es nur, wenn {{fewest}} andere Krankenhäuser beitragen. ',
+  othersTooFew: 'Gepoolte Kennzahlen brauchen {{fewest}} Krankenhäuser, ohne dieses gibt es also keine. ',
   deadline: {
     flower:
       'die Flower-App entscheidet, wie lange eine Runde wartet und ob das Training ohne ein Krankenhaus weitergeht',

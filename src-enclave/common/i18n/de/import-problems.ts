@@ -112,8 +112,8 @@ export const importProblems = {
       'Diese Version würde rückgängig machen, was diese hinzugefügten Dateien gebracht haben: {{files}}. Fehlende Briefe: {{missing}}. Briefe mit anderem Text, Wert oder Patienten: {{changed}}. Importieren Sie eine Datei, die sie enthält, oder fügen Sie jene Dateien danach erneut hinzu.',
     'sets-kept':
       'Zeilen, die ihren Teildatensatz aus der früheren Version behalten: {{rows}}. Nur die übrigen Zeilen werden nach den Anteilen verteilt.',
-    'small-group_one': '{{labels}} Label hat weniger als 10 Zeilen; seine Anzahl wird nirgends gezeigt.',
-    'small-group_other': '{{labels}} Labels haben weniger als 10 Zeilen; ihre Anzahl wird nirgends gezeigt.',
+    'small-group_one': '{{labels}} Label hat weniger als 10 Zeilen, deshalb wird seine Anzahl nicht gezeigt.',
+    'small-group_other': '{{labels}} Labels haben weniger als 10 Zeilen, deshalb wird ihre Anzahl nicht gezeigt.',
     'statements-unticked': 'Bestätigen Sie beide Erklärungen.',
     'second-signature':
       'Identifikatoren werden behalten, deshalb muss eine zweite datenverantwortliche Person unterschreiben.',

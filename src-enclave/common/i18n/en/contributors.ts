@@ -23,6 +23,7 @@ export const contributors = {
   fewTestRows:
     'This hospital is too small to contribute to the study’s results: it has {{rows}} test rows and needs at least {{needed}}. {{consequence}}Add rows, or tell the study office',
   othersNeeded: 'There will be pooled results only if {{fewest}} other hospitals contribute. ',
+  othersTooFew: 'Pooled results need {{fewest}} hospitals, so without this one there will be none. ',
   deadline: {
     flower: 'the Flower app decides how long a round waits, and whether training continues without a hospital',
     needsAll: 'none: every sum needs all hospitals, so the study waits for a missing one',

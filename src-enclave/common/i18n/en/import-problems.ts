@@ -108,8 +108,8 @@ export const importProblems = {
       'This version would undo what these added files brought: {{files}}. Letters that it lacks: {{missing}}. Letters that it has with another text, value or patient: {{changed}}. Import a file that has them, or add those files again afterwards.',
     'sets-kept':
       'Rows that keep their set from the earlier version: {{rows}}. Only the other rows are assigned by the shares.',
-    'small-group_one': '{{labels}} label has fewer than 10 rows; its count is not shown anywhere.',
-    'small-group_other': '{{labels}} labels have fewer than 10 rows; their counts are not shown anywhere.',
+    'small-group_one': '{{labels}} label has fewer than 10 rows, so its count is not shown.',
+    'small-group_other': '{{labels}} labels have fewer than 10 rows, so their counts are not shown.',
     'statements-unticked': 'Confirm both statements.',
     'second-signature': 'Identifiers are kept, so a second data steward must sign.',
     'second-signature-same': 'The second signature must be from a different person.',

@@ -6,7 +6,7 @@ import { labelsWholeTexts } from '../tasks/index.ts';
 import { minRowsInSum } from '../../wire/masked-steps.ts';
 import { sentence, type Sentence } from '../../i18n/message.ts';
 import { isUnattestedAndNeedsAll, minContributors, needsAllHospitals } from './contributors.ts';
-import { countsAlone, minTestRows, minShownCount as smallest } from './count-terms.ts';
+import { countsAlone, minTestRows, minShownCount as smallest, namedFor } from './count-terms.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from './study.ts';
 
 type Reader = { readonly hospital?: string | undefined; readonly validates?: true | undefined };
@@ -76,7 +76,7 @@ export function hospitalWarnings(terms: StudyTerms, place: Place): HospitalWarni
   const { hospital, trainRows, testRows, hasOwnEpsilon } = place;
   const trains = trainsIn(terms, place);
   const topic = trains ? 'results' : 'validation';
-  const needed = minTestRows(terms, topic, hospital);
+  const [needed, fewest] = [minTestRows(terms, topic, hospital), minContributors(terms, topic)];
   const small = given([
     trains &&
       hasTrainingSums(terms) &&
@@ -93,7 +93,9 @@ export function hospitalWarnings(terms: StudyTerms, place: Place): HospitalWarni
         needed,
         consequence:
           !countsAlone(terms, topic, hospital) &&
-          sentence('contributors.othersNeeded', { fewest: minContributors(terms, topic) }),
+          sentence(namedFor(terms, topic).length > fewest ? 'contributors.othersNeeded' : 'contributors.othersTooFew', {
+            fewest,
+          }),
       }),
   ]);
   const outside = trains && hasOwnEpsilon && countsOutsideOwnEpsilon(terms);

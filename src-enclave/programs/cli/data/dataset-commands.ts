@@ -111,7 +111,7 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses, consent }: Da
     ...(card.leftOut.withoutConsent
       ? [`Not stored  ${formatCount(card.leftOut.withoutConsent)} rows of the imported file, for lack of consent`]
       : []),
-    `Task        ${card.task}${card.labels.length > 0 ? `: ${card.statistics.labels.map(({ label, rows }) => `${label} ${rows === null ? 'fewer than 10 or not reported' : formatCount(rows)}`).join(', ')}` : ''}`,
+    `Task        ${card.task}${card.labels.length > 0 ? `: ${card.statistics.labels.map(({ label, rows }) => `${label} (${rows === null ? 'count withheld' : formatCount(rows)})`).join(', ')}` : ''}`,
     ...describeLabelling(card),
     `Patients    ${card.statistics.people === null ? 'not reported' : formatCount(card.statistics.people)}; ${formatCount(withdrawn)} withdrawn`,
     `Source      ${card.source.fileName}, ${formatCount(card.source.rows)} rows read, ${formatCount(card.source.rowErrors)} unreadable`,
