@@ -3,7 +3,8 @@
 
 import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
 import { operatorCases } from './operator-cases.ts';
-import { noWeights, operatorProgram } from './programs.ts';
+import { operatorProgram } from './programs.ts';
+import { noWeights } from '../../src-enclave/ml/engine/executor.ts';
 
 const [first] = operatorCases;
 if (first === undefined) throw new TypeError('no operator cases');

@@ -4,7 +4,7 @@ import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts'
 import { layOutParameters, sharedFloats } from '../../src-enclave/ml/engine/parameter-layout.ts';
 import { Graph } from '../../src-enclave/ml/tensor/graph.ts';
 import { operators } from '../../src-enclave/ml/tensor/operators.ts';
-import { noWeights } from './programs.ts';
+import { noWeights } from '../../src-enclave/ml/engine/executor.ts';
 
 const size = 1024;
 const graph = new Graph();

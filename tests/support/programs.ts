@@ -2,7 +2,7 @@
 
 import { elementCount } from '../../src-enclave/common/base/named-tensors.ts';
 import { layOutParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
-import type { Program, RunInputs, WeightSource } from '../../src-enclave/ml/engine/executor.ts';
+import type { Program, RunInputs } from '../../src-enclave/ml/engine/executor.ts';
 import { gradients } from '../../src-enclave/ml/tensor/gradient.ts';
 import { Graph, type Tensor } from '../../src-enclave/ml/tensor/graph.ts';
 import { operators } from '../../src-enclave/ml/tensor/operators.ts';
@@ -13,14 +13,6 @@ export function noise(index: number): number {
   const x = Math.sin(index * 12.9898 + 78.233) * 43758.5453;
   return x - Math.floor(x);
 }
-
-export const noWeights: WeightSource = {
-  region: () => null,
-  int8Rows: () => null,
-  read: (name) => {
-    throw new RangeError(`no weight ${name}`);
-  },
-};
 
 export function operatorProgram(operatorCase: OperatorCase): { program: Program; loss: Tensor; inputs: RunInputs } {
   const graph = new Graph();

@@ -9,13 +9,13 @@ import { isTfjsNodeRequested } from '../../common/base/tfjs-node.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { gpuProvidersOn } from '../../common/options/gpu-providers.ts';
 import type { Arithmetic } from '../../common/schemas/results/run-plan.ts';
-import type { Executor, WeightSource } from './executor.ts';
+import { noWeights, type Executor, type WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { knownGpu, type GpuProvider } from './gpu-probe-result.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { cpuRunExecutor, type Arithmetics } from './processor-executor.ts';
-import { agreesWithReference, noWeights } from './self-test.ts';
+import { agreesWithReference } from './self-test.ts';
 import { TfjsExecutor } from './tfjs/tfjs-executor.ts';
 
 /** The engines that `auto` tries, in order. */

@@ -115,3 +115,12 @@ export interface Executor {
  * where reading a matrix takes longer than multiplying it.
  */
 export const minBatchRows = 32;
+
+/** A weight source for programs that have no base model. */
+export const noWeights: WeightSource = {
+  region: () => null,
+  int8Rows: () => null,
+  read: (name) => {
+    throw new RangeError(`no weight ${name}`);
+  },
+};

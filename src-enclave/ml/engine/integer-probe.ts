@@ -6,14 +6,13 @@ import type { Integers } from '../../common/schemas/results/run-plan.ts';
 import { gradients } from '../tensor/gradient.ts';
 import { Graph, type Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
-import type { Executor, Program, RunInputs, WeightSource } from './executor.ts';
+import { noWeights, type Executor, type Program, type RunInputs, type WeightSource } from './executor.ts';
 import { dequantiseRows, quantiseRows, type Int8Rows } from './int8-rows.ts';
 import { layOutParameters, sharedFloats } from './parameter-layout.ts';
 import { cpuExecutor } from './processor-executor.ts';
 import { relativeDistance } from './relative-distance.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { ReferenceExecutor } from './reference/reference-executor.ts';
-import { noWeights } from './self-test.ts';
 
 const texts = 2;
 const tokens = 16;

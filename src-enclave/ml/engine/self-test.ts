@@ -4,21 +4,12 @@
 import { gradients } from '../tensor/gradient.ts';
 import { Graph } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
-import type { Executor, Program, RunInputs, WeightSource } from './executor.ts';
+import { noWeights, type Executor, type Program, type RunInputs } from './executor.ts';
 import { layOutParameters, sharedFloats } from './parameter-layout.ts';
 import { ReferenceExecutor } from './reference/reference-executor.ts';
 
 /** The absolute tolerance between float32 and float64, for values of about 1. */
 const tolerance = 1e-4;
-
-/** A weight source for programs that have no base model. */
-export const noWeights: WeightSource = {
-  region: () => null,
-  int8Rows: () => null,
-  read: (name) => {
-    throw new RangeError(`no weight ${name}`);
-  },
-};
 
 /** Builds a small network and its gradients from matrix products, layer normalisation, GELU and a cross-entropy loss. */
 function selfTest(): { readonly program: Program; readonly inputs: RunInputs } {

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
 import { createRandom } from '../../common/base/random.ts';
 import { gpuProviderSchema } from '../../ml/engine/gpu-probe-result.ts';
-import { noWeights } from '../../ml/engine/self-test.ts';
+import { noWeights } from '../../ml/engine/executor.ts';
 import { OnnxExecutor } from '../../ml/engine/onnx/onnx-executor.ts';
 import { layOutParameters, sharedFloats } from '../../ml/engine/parameter-layout.ts';
 import { cpuExecutor } from '../../ml/engine/processor-executor.ts';

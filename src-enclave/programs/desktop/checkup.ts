@@ -6,7 +6,8 @@ import { readRootsOfTrust, verifyTestDocument } from '../../security/attestation
 import { freeDiskBytes } from '../../common/base/disk-space.ts';
 import { verdictOf } from '../../workflows/host/checkup/check.ts';
 import { createExecutor, plainComputing } from '../../ml/engine/choose-engine.ts';
-import { agreesWithReference, noWeights } from '../../ml/engine/self-test.ts';
+import { agreesWithReference } from '../../ml/engine/self-test.ts';
+import { noWeights } from '../../ml/engine/executor.ts';
 import { diskState, memoryFacts, processorFacts } from '../../workflows/host/checkup/machine-facts.ts';
 import { tfjsNodeLines } from '../../workflows/host/checkup/tfjs-node-check.ts';
 import type { CheckLine } from '../../common/ipc/app-records.ts';

@@ -9,7 +9,8 @@ import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { operatorCases } from '../../support/operator-cases.ts';
 import { randomGraph } from '../../support/random-graphs.ts';
 import { borrow } from '../../support/borrow.ts';
-import { noWeights, operatorProgram } from '../../support/programs.ts';
+import { operatorProgram } from '../../support/programs.ts';
+import { noWeights } from '../../../src-enclave/ml/engine/executor.ts';
 
 const reference = new ReferenceExecutor(noWeights);
 const onnx = new OnnxExecutor(noWeights, { threads: 1 });

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
-import type { Executor, Program, RunInputs } from '../../../src-enclave/ml/engine/executor.ts';
+import { noWeights, type Executor, type Program, type RunInputs } from '../../../src-enclave/ml/engine/executor.ts';
 import { FallbackExecutor } from '../../../src-enclave/ml/engine/fallback-executor.ts';
 import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
-import { noWeights } from '../../../src-enclave/ml/engine/self-test.ts';
 import { TfjsExecutor } from '../../../src-enclave/ml/engine/tfjs/tfjs-executor.ts';
 import { FallbackWatch } from '../../../src-enclave/workflows/runs/compute/fallback-warning.ts';
 import { Graph } from '../../../src-enclave/ml/tensor/graph.ts';

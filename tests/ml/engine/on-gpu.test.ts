@@ -8,7 +8,7 @@ import { writeOnnxModel } from '../../../src-enclave/ml/engine/onnx/model-writer
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
 import { relativeDistance } from '../../../src-enclave/ml/engine/relative-distance.ts';
-import { noWeights } from '../../../src-enclave/ml/engine/self-test.ts';
+import { noWeights } from '../../../src-enclave/ml/engine/executor.ts';
 import { quantiseGroups } from '../../../src-enclave/ml/engine/weight-groups.ts';
 import { Graph } from '../../../src-enclave/ml/tensor/graph.ts';
 import { operators } from '../../../src-enclave/ml/tensor/operators.ts';

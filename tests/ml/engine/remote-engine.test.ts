@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
-import type { CompiledProgram, Executor } from '../../../src-enclave/ml/engine/executor.ts';
+import { noWeights, type CompiledProgram, type Executor } from '../../../src-enclave/ml/engine/executor.ts';
 import { EngineLender } from '../../../src-enclave/ml/engine/remote/engine-lender.ts';
 import { OnnxExecutor } from '../../../src-enclave/ml/engine/onnx/onnx-executor.ts';
 import { borrow } from '../../support/borrow.ts';
-import { noWeights, operatorProgram } from '../../support/programs.ts';
+import { operatorProgram } from '../../support/programs.ts';
 import { randomGraph } from '../../support/random-graphs.ts';
 
 const own = new OnnxExecutor(noWeights, { threads: 1 });

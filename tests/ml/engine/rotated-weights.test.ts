@@ -6,13 +6,12 @@ import { Graph } from '../../../src-enclave/ml/tensor/graph.ts';
 import { operators } from '../../../src-enclave/ml/tensor/operators.ts';
 import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
 import { gradients } from '../../../src-enclave/ml/tensor/gradient.ts';
-import { noWeights } from '../../support/programs.ts';
 import { OnnxExecutor } from '../../../src-enclave/ml/engine/onnx/onnx-executor.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { relativeDistance } from '../../../src-enclave/ml/engine/relative-distance.ts';
 import { rotateBlocks } from '../../../src-enclave/ml/engine/rotated-weights.ts';
 import { dequantiseRows, quantiseRows } from '../../../src-enclave/ml/engine/int8-rows.ts';
-import { minBatchRows } from '../../../src-enclave/ml/engine/executor.ts';
+import { noWeights, minBatchRows } from '../../../src-enclave/ml/engine/executor.ts';
 
 /** Even a batch this small is trained in integers. */
 const rows = minBatchRows - 1;

@@ -1,8 +1,7 @@
 // Matrices held in groups of small integers: how near they are, and that the engine computes with what they say.
 
 import { afterAll, describe, expect, it } from 'vitest';
-import type { Program, WeightSource } from '../../../src-enclave/ml/engine/executor.ts';
-import { noWeights } from '../../../src-enclave/ml/engine/self-test.ts';
+import { noWeights, type Program, type WeightSource } from '../../../src-enclave/ml/engine/executor.ts';
 import {
   dequantiseGroups,
   emptyGroups,

@@ -25,8 +25,9 @@ const flagsSchema = z.object({
  * if it fails to load.
  */
 async function testEngine() {
-  const [{ agreesWithReference, noWeights }, { createExecutor, plainComputing }] = await Promise.all([
+  const [{ agreesWithReference }, { noWeights }, { createExecutor, plainComputing }] = await Promise.all([
     import('../../../ml/engine/self-test.ts'),
+    import('../../../ml/engine/executor.ts'),
     import('../../../ml/engine/choose-engine.ts'),
   ]);
   const engine = createExecutor(plainComputing, noWeights, 1);

@@ -3,7 +3,8 @@
 import { whileDoing } from '../../../common/base/failure.ts';
 import { isTfjsNodeRequested, tfjsNodeFolder } from '../../../common/base/tfjs-node.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import { agreesWithReference, noWeights } from '../../../ml/engine/self-test.ts';
+import { agreesWithReference } from '../../../ml/engine/self-test.ts';
+import { noWeights } from '../../../ml/engine/executor.ts';
 import { TfjsExecutor } from '../../../ml/engine/tfjs/tfjs-executor.ts';
 import { installTfjsNode } from '../../../workflows/host/install-tfjs-node.ts';
 import type { Invocation } from '../invocation.ts';

@@ -2,12 +2,12 @@
 
 import { asError } from '../../../common/base/failure.ts';
 import { suitsComputer } from '../../../ml/engine/choose-arithmetic.ts';
-import type { Executor, WeightSource } from '../../../ml/engine/executor.ts';
+import { noWeights, type Executor, type WeightSource } from '../../../ml/engine/executor.ts';
 import type { GpuOutcome, GpuProvider } from '../../../ml/engine/gpu-probe-result.ts';
 import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
 import { cpuExecutor } from '../../../ml/engine/processor-executor.ts';
 import { relativeDistance } from '../../../ml/engine/relative-distance.ts';
-import { agreesWithReference, noWeights } from '../../../ml/engine/self-test.ts';
+import { agreesWithReference } from '../../../ml/engine/self-test.ts';
 import { openCheckpoint } from '../../../ml/model/checkpoint.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { resolveRunOptions, trainSchema } from '../../../common/options/run-options.ts';

@@ -5,7 +5,7 @@ import { BlockHeap, type Block } from '../../../../src-enclave/ml/engine/block-h
 import { ownKernelBytes, sharedKernelBytes } from '../../../../src-enclave/ml/engine/shielded/kernel-bytes.ts';
 import { Kernels } from '../../../../src-enclave/ml/engine/shielded/kernels.ts';
 import { prepareMatrix } from '../../../../src-enclave/ml/engine/shielded/shielded-matrix.ts';
-import { noWeights } from '../../../../src-enclave/ml/engine/self-test.ts';
+import { noWeights } from '../../../../src-enclave/ml/engine/executor.ts';
 
 const kernels = new Kernels();
 const random = createRandom(5, 'kernels');

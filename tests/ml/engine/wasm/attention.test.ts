@@ -7,7 +7,8 @@ import { WasmExecutor } from '../../../../src-enclave/ml/engine/wasm/wasm-execut
 import type { Band } from '../../../../src-enclave/ml/tensor/operation.ts';
 import { allKeys, earlierKeys } from '../../../../src-enclave/ml/tensor/operators.ts';
 import { masked } from '../../../../src-enclave/ml/tensor/whole-attention.ts';
-import { noWeights, operatorProgram } from '../../../support/programs.ts';
+import { operatorProgram } from '../../../support/programs.ts';
+import { noWeights } from '../../../../src-enclave/ml/engine/executor.ts';
 
 const alone = new WasmExecutor(noWeights, { threads: 1 });
 const together = new WasmExecutor(noWeights, { threads: 3 });

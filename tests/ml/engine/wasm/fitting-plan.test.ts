@@ -1,8 +1,7 @@
 // Of the blocks that activation checkpointing computes again, the kernels keep as many as there is room for.
 
 import { expect, it, onTestFinished } from 'vitest';
-import type { Program } from '../../../../src-enclave/ml/engine/executor.ts';
-import { noWeights } from '../../../../src-enclave/ml/engine/self-test.ts';
+import { noWeights, type Program } from '../../../../src-enclave/ml/engine/executor.ts';
 import { fittingPlan, planWithin } from '../../../../src-enclave/ml/engine/wasm/plan/fitting-plan.ts';
 import { makePlan } from '../../../../src-enclave/ml/engine/wasm/plan/make-plan.ts';
 import { translate, type Translated } from '../../../../src-enclave/ml/engine/wasm/plan/translate.ts';

@@ -3,7 +3,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { expectDefined } from '../../../../src-enclave/common/base/expect.ts';
 import { createExecutor } from '../../../../src-enclave/ml/engine/choose-engine.ts';
-import type { Executor, WeightSource } from '../../../../src-enclave/ml/engine/executor.ts';
+import { noWeights, type Executor, type WeightSource } from '../../../../src-enclave/ml/engine/executor.ts';
 import { layOutParameters } from '../../../../src-enclave/ml/engine/parameter-layout.ts';
 import { ReferenceExecutor } from '../../../../src-enclave/ml/engine/reference/reference-executor.ts';
 import { relativeDistance } from '../../../../src-enclave/ml/engine/relative-distance.ts';
@@ -12,7 +12,7 @@ import { dequantiseGroups, emptyGroups, type WeightGroups } from '../../../../sr
 import { groupingOf, type BlockFormat } from '../../../../src-enclave/ml/model/weights/gguf-blocks.ts';
 import { Graph, type Tensor } from '../../../../src-enclave/ml/tensor/graph.ts';
 import { operators, type Operators } from '../../../../src-enclave/ml/tensor/operators.ts';
-import { noise, noWeights } from '../../../support/programs.ts';
+import { noise } from '../../../support/programs.ts';
 
 /** A block of 768 numbers and the length 32,700 is rounded by √(768 / 12) / 32,700 = 2.4 · 10⁻⁴; the matrix by as much, or a few times. */
 const tolerance = 1e-3;

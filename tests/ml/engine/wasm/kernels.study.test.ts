@@ -14,7 +14,8 @@ import { WasmExecutor } from '../../../../src-enclave/ml/engine/wasm/wasm-execut
 import { Graph } from '../../../../src-enclave/ml/tensor/graph.ts';
 import { operators } from '../../../../src-enclave/ml/tensor/operators.ts';
 import { goldenPath } from '../../../support/golden.ts';
-import { noWeights, operatorProgram } from '../../../support/programs.ts';
+import { operatorProgram } from '../../../support/programs.ts';
+import { noWeights } from '../../../../src-enclave/ml/engine/executor.ts';
 import { randomGraph, wideSizes } from '../../../support/random-graphs.ts';
 import { caseCount } from '../../../support/soak.ts';
 
