@@ -40,7 +40,6 @@ describe('a summary', () => {
     ['a relative', 'The mother has gout.', 'The father'],
     ['a removed denial', 'The patient has no fever.', 'The patient has fever'],
     ['an added denial', 'The mother has gout.', 'The mother has no'],
-    ['a denied sentence', 'Left knee pain. The mother has gout.', 'Left knee pain. No'],
     ['a reversed verb', 'Patient denies fever.', 'Patient reports'],
     ['an invented age', 'Patient is a teacher.', 'Patient is a '],
   ])('is corrupted by %s', (_, summary, beginning) => {
@@ -50,7 +49,8 @@ describe('a summary', () => {
   it.each([
     ['a number that the input lacks', 'The pain has lasted 14 days.', dialogue, /\d$/],
     ['an age that the input may state', 'Patient is a teacher.', `${dialogue} I am forty years old.`, /a $/],
-    ['a denial that only rewords another', 'Left knee pain. Patient denies fever.', dialogue, /No$/],
+    ['a denial that only rewords another', 'Left knee pain is without fever.', dialogue, / not?$/],
+    ['the start of an ordinary sentence', 'Left knee pain. She has gout. The mother has gout.', dialogue, /\. \w+$/],
   ])('is not corrupted by %s', (_, summary, input, ending) => {
     const all = corrupted('smollm2', summary, input);
     expect(all.length).toBeGreaterThan(0);

@@ -1,5 +1,7 @@
 // Corrupts the facts of a reference summary: its numbers, denials, relatives, sides, sex and units of time. The model is trained to prefer
 // the reference (ml/model/objectives/corruption-loss.ts). Numbers are corrupted in any language, and the other facts in English.
+// No corruption is common at the start of a sentence, as a pronoun or an added “No” would be. The end of the response competes there, and
+// favouring the next sentence makes a model loop.
 // A split study's server receives the wrong tokens, so none of them may be taken from the input.
 
 import { learnedSpans } from '../../model/objectives/next-token.ts';
@@ -16,8 +18,6 @@ const exclusiveWords = [
   'mother father sister brother son daughter aunt uncle grandmother grandfather',
   'maternal paternal',
   'left right bilateral',
-  'he she',
-  'his her',
   'male female',
   'man woman',
   'hours days weeks months years',
@@ -65,8 +65,6 @@ function wrongNumbers({ text }: Word, { numbers }: InputFacts): readonly string[
 function addedDenials(sentence: readonly Word[], at: number): readonly string[] {
   // If the sentence has a denial anyway, another one may only begin a rewording.
   if (sentence.some(({ key }) => anyDenial.test(key))) return [];
-  // At the start of a response, this would discourage the short responses that are never corrupted, such as “No allergies.”
-  if (at === 0) return sentence[0]?.text.startsWith(' ') ? ['no'] : [];
   return beforeDenials.has(sentence[at - 1]?.key ?? '') ? denials : [];
 }
 
