@@ -1,7 +1,7 @@
 // Corrupts the facts of a reference summary: its numbers, denials, relatives, sides, sex and units of time. The model is trained to prefer
 // the reference (ml/model/objectives/corruption-loss.ts). Numbers are corrupted in any language, and the other facts in English.
-// No corruption is common at the start of a sentence, as a pronoun or an added “No” would be. The end of the response competes there, and
-// favouring the next sentence makes a model loop.
+// Pronouns are not swapped, and no denial is added at the start of a sentence. The end of the response competes with such tokens, and a
+// model that was taught to favour them looped more often.
 // A split study's server receives the wrong tokens, so none of them may be taken from the input.
 
 import { learnedSpans } from '../../model/objectives/next-token.ts';
