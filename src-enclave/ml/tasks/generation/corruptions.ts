@@ -61,13 +61,6 @@ function wrongNumbers({ text }: Word, { numbers }: InputFacts): readonly string[
   );
 }
 
-/** Returns the denials that would reverse a sentence if they were inserted before its word number `at`. */
-function addedDenials(sentence: readonly Word[], at: number): readonly string[] {
-  // If the sentence has a denial anyway, another one may only begin a rewording.
-  if (sentence.some(({ key }) => anyDenial.test(key))) return [];
-  return beforeDenials.has(sentence[at - 1]?.key ?? '') ? denials : [];
-}
-
 /** Returns the words that would change a fact if they stood in the place of a sentence's word number `at`. */
 function wrongWords(sentence: readonly Word[], at: number, { hasAge }: InputFacts): readonly string[] {
   const [before = '', key = '', next = ''] = [at - 1, at, at + 1].map((place) => sentence[place]?.key);
@@ -76,7 +69,8 @@ function wrongWords(sentence: readonly Word[], at: number, { hasAge }: InputFact
     ...(exclusiveWords.find((group) => group.includes(key)) ?? []),
     ...(denyingVerbs.includes(key) ? affirmingVerbs : []),
     ...(affirmingVerbs.includes(key) && !anyDenial.test(next) ? denyingVerbs : []),
-    ...addedDenials(sentence, at),
+    // If the sentence has a denial anyway, another one may only begin a rewording.
+    ...(beforeDenials.has(before) && !sentence.some((word) => anyDenial.test(word.key)) ? denials : []),
     // Notes often begin with an age, which a model then invents.
     ...(/^an?$/.test(before) && key !== '' && !hasAge ? ['45'] : []),
   ].filter((other) => other !== key);

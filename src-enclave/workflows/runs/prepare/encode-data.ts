@@ -58,19 +58,14 @@ export async function encodeData(request: RunRequest, dataset: TaskDataset, mode
   const leakage = new DatasetLeakage(dataset);
   let reading = readingFor(request, dataset, model);
   const tuningPolicy = saved ? saved.recipe.tuningPolicy : newPolicyFor(dataset.task);
-  let encoded = await encodeRows(
-    dataset,
-    tokenizer,
-    checkpoint.config,
-    { ...reading, tuningPolicy },
-    controls,
-    leakage.add,
-  );
+  const encode = (how: Reading, onExample?: typeof leakage.add) =>
+    encodeRows(dataset, tokenizer, checkpoint.config, { ...how, tuningPolicy }, controls, onExample);
+  let encoded = await encode(reading, leakage.add);
   // With differential privacy the rows must not choose the prompt, because the model would reveal that choice.
   const mayReason = reading.thinking !== true && options.epsilon === null && reasoningLeftOut(encoded.train.texts) > 0;
   if (mayReason && tokenizer.chat().reasoning.isNative) {
     reading = { ...reading, thinking: true };
-    encoded = await encodeRows(dataset, tokenizer, checkpoint.config, { ...reading, tuningPolicy }, controls);
+    encoded = await encode(reading);
   }
   const { train, validation, test } = encoded;
   expectMostlyUntruncated({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
