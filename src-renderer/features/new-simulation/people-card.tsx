@@ -43,8 +43,8 @@ export function DifferentialPrivacyCard({
   const { task, labels } = registered ?? sample ?? { task: 'classification', labels: [] };
   const rows = entry === undefined ? sample?.train : entry.rowsLeft.train;
   const people = rows === undefined ? null : Math.min(rows, registered?.statistics.people || rows);
-  const isShared = method?.isMasked === true;
-  const noise = method === null || method.kind === 'split' ? 'once' : isShared ? 'shares' : 'each';
+  const together = method?.isMasked === true ? 'steps' : 'rounds';
+  const mode = method === null ? 'central' : method.kind === 'split' ? 'split' : together;
   return (
     <Card title={t('privacy.choice.title')}>
       <div className="stack">
@@ -52,7 +52,7 @@ export function DifferentialPrivacyCard({
           value={value}
           onChange={onChange}
           people={entry?.filled?.trainingPeople ?? people}
-          trained={{ task, labels: labels.length, adapter, isAsked, noise, hospitals }}
+          trained={{ task, labels: labels.length, adapter, isAsked, mode, hospitals }}
           isDescribed={(dataset === null && 'meanings' in samples[data.sample ?? 'letters']) || isDescribed}
         />
         {account === null || account.budget === null ? null : (

@@ -131,7 +131,7 @@ function TestRunForm({
     task: columns.pair === null ? 'classification' : 'pair',
     labels: source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0,
     adapter: 'head',
-    noise: kind === 'train' ? 'once' : 'each',
+    mode: kind === 'train' ? 'central' : 'rounds',
     hospitals: testRunHospitals,
   } as const;
   const blockedReason =

@@ -11,15 +11,16 @@ import {
 } from '../../../src-enclave/common/schemas/dp/noise-costs.ts';
 import { renderNote } from '../../../src-enclave/common/i18n/note-messages.ts';
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
+import { noiseShare } from '../../../src-enclave/common/schemas/study/contributors.ts';
 
-const run: NoisyRun = { epsilon: 3, task: 'pair', labels: 2, adapter: 'head', noise: 'once', hospitals: 4 };
+const run: NoisyRun = { epsilon: 3, task: 'pair', labels: 2, adapter: 'head', mode: 'central', hospitals: 4 };
 
 it('gives the measured cost of DP at the measured size, and more for fewer patients, a smaller ε or per-hospital noise', () => {
   expect(noiseCost(run, 800)).toBe(18);
   for (const [worse, people] of [
     [run, 300],
     [{ ...run, epsilon: 1 }, 800],
-    [{ ...run, noise: 'each' }, 800],
+    [{ ...run, mode: 'rounds' }, 800],
   ] as const)
     expect(noiseCost(worse, people)).toBeGreaterThan(20);
   // No worse than the commonest answer.
@@ -39,8 +40,15 @@ it('says when there are too few patients', () => {
 
 it('needs more positives for a smaller ε and where each hospital adds all the noise', () => {
   expect([8, 3, 1].map((epsilon) => minPositives({ ...run, epsilon }))).toEqual([30, 70, 190]);
-  expect(minPositives({ ...run, noise: 'each' })).toBe(230);
+  expect(minPositives({ ...run, mode: 'rounds' })).toBe(230);
   expect(minPositives({ ...run, task: 'generation' })).toBeNull();
+});
+
+it.each([2, 3, 10])('expects the noise that %i hospitals add in synchronous training', (hospitals) => {
+  const names = Array.from({ length: hospitals }, (_, at) => `H${at}`);
+  const variance = hospitals * noiseShare({ hospitals: names }, 'H0', names);
+  const ratio = minPeopleNeeded({ ...run, mode: 'steps', hospitals }) / minPeopleNeeded(run);
+  expect(ratio).toBeCloseTo(Math.sqrt(variance), 1);
 });
 
 it('states the positives that are needed where the data is not known', () => {
@@ -51,13 +59,13 @@ it('states the positives that are needed where the data is not known', () => {
 it.each([
   [{}, { describedLabels: ['yes'] }, []],
   [{}, {}, ['--meanings']],
-  [{ noise: 'each' }, {}, ['--meanings', '--mode steps']],
-  [{ noise: 'each', hospitals: 2 }, {}, ['--meanings']],
+  [{ mode: 'rounds' }, {}, ['--meanings', '--mode steps']],
+  [{ mode: 'rounds', hospitals: 2 }, {}, ['--meanings']],
   [{ adapter: 'lora' }, {}, ['--adapter head']],
   [{ adapter: 'lora' }, { from: 'earlier' }, []],
   [{}, { classifier: 'published' }, []],
   [{ task: 'pair' }, {}, []],
-  [{ task: 'generation', adapter: 'lora', noise: 'each' }, {}, []],
+  [{ task: 'generation', adapter: 'lora', mode: 'rounds' }, {}, []],
 ] as const)('recommends only the better choices that are open to %j with %j', (chosen, start, flags) => {
   const said = choiceSentences({ ...run, task: 'classification', ...chosen }, start);
   for (const language of ['en', 'de'] as const)

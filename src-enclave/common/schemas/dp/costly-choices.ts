@@ -22,7 +22,7 @@ export function costlyChoices(run: Run, isDescribed: boolean, isContinued = fals
   return [
     !isContinued && run.adapter !== 'head' && choices.adapter,
     !isContinued && !isDescribed && acceptsDescriptions(run) && choices.undescribed,
-    run.noise === 'each' && run.hospitals >= minHospitalsInSum && choices.rounds,
+    run.mode === 'rounds' && run.hospitals >= minHospitalsInSum && choices.rounds,
   ].filter((choice) => choice !== false);
 }
 

@@ -36,8 +36,7 @@ export type NoisyRun = {
   readonly adapter: string;
   /** True for a generative model with `--question`, which takes no descriptions and to which the measured costs do not apply. */
   readonly isAsked?: boolean;
-  /** How the noise is added: `once` by a single party, in `shares` by all hospitals, or in full by `each` hospital. */
-  readonly noise: 'once' | 'shares' | 'each';
+  readonly mode: ReturnType<typeof modeOf>;
   readonly hospitals: number;
 };
 
@@ -45,11 +44,16 @@ export type NoisyRun = {
  * Returns one person's signal-to-noise ratio: the inverse of the Gaussian noise multiplier for this ε, reduced if several hospitals add
  * noise.
  */
-function signalOf({ epsilon, noise, hospitals }: NoisyRun): number {
-  // If each hospital adds the full noise (training in rounds), that explains an exponent of 0.5. The rest of the 0.85 stands for the
-  // accuracy lost to non-IID data.
-  const factors = { once: 1, shares: Math.sqrt(hospitals / Math.max(1, hospitals - 1)), each: hospitals ** 0.85 };
-  return 1 / (gaussianNoise(epsilon, fallbackDelta) * factors[noise]);
+function signalOf({ epsilon, mode, hospitals }: NoisyRun): number {
+  const factors = {
+    central: 1,
+    split: 1,
+    // The shares make up the full noise even if one of them is missing (`noiseShare`), so each of two hospitals adds all of it.
+    steps: Math.sqrt(hospitals / Math.max(1, hospitals - 1)),
+    // Each hospital adds the full noise, which explains an exponent of 0.5. The rest stands for the accuracy lost to non-IID data.
+    rounds: hospitals ** 0.85,
+  };
+  return 1 / (gaussianNoise(epsilon, fallbackDelta) * factors[mode]);
 }
 
 /**
@@ -156,7 +160,6 @@ export function plannedNoise(plan: RunPlan): [run: NoisyRun, people: number] | n
   const { privacy } = plan;
   if (privacy === undefined) return null;
   const parties = Object.values(privacy.parties);
-  const noise = parties.length <= 1 ? 'once' : modeOf(plan) === 'steps' ? 'shares' : 'each';
   const { task, labels, adapter, question } = plan.recipe;
   return [
     {
@@ -165,7 +168,7 @@ export function plannedNoise(plan: RunPlan): [run: NoisyRun, people: number] | n
       labels: labels.length,
       adapter,
       isAsked: question !== undefined,
-      noise,
+      mode: modeOf(plan),
       hospitals: parties.length,
     },
     parties.reduce((sum, { people }) => sum + people, 0),

@@ -232,7 +232,7 @@ export const noisyForm = (form: StudyForm): Omit<NoisyRun, 'epsilon'> => ({
   labels: labelsOfForm(form).length,
   adapter: form.adapter,
   isAsked: unlessBlank(form.question) !== undefined,
-  noise: form.method.kind === 'split' ? 'once' : form.together === 'steps' ? 'shares' : 'each',
+  mode: form.method.kind === 'split' ? 'split' : form.together,
   hospitals: Math.max(2, namesOnLines(form.hospitals).length),
 });
 

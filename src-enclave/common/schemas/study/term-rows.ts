@@ -398,23 +398,17 @@ function splitRows(terms: TermsIn<'split'>): Rows {
   ];
 }
 
-/** How the noise of differential privacy is added in each mode, and the sentence that says so. */
-const noiseIn = {
-  rounds: { noise: 'each', code: 'terms.noise' },
-  steps: { noise: 'shares', code: 'terms.sharedNoise' },
-  split: { noise: 'once', code: 'terms.serverNoise' },
-} as const;
+const noiseSentences = { rounds: 'terms.noise', steps: 'terms.sharedNoise', split: 'terms.serverNoise' } as const;
 
 /** Returns the settings for estimating the cost of differential privacy, as far as the terms determine them. */
 export function noisyStudy(terms: StudyTerms): Omit<NoisyRun, 'epsilon'> {
-  const { task, labels, adapter, question } = terms.recipe;
-  const { noise } = noiseIn[terms.recipe.federation.mode];
+  const { task, labels, adapter, question, federation } = terms.recipe;
   return {
     task,
     labels: labels.length,
     adapter,
     isAsked: question !== undefined,
-    noise,
+    mode: federation.mode,
     hospitals: terms.hospitals.length,
   };
 }
@@ -423,9 +417,9 @@ function privacyRows(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows
   const { mode, recipe } = decodeTerms(terms);
   const run = { ...noisyStudy(terms), epsilon };
   const right = attackAccuracyPercent({ rightGuesses: gaussianAttackAccuracy(epsilon, delta) });
-  const isOneSum = run.noise !== 'each';
+  const isOneSum = mode !== 'rounds';
   return [
-    ['people', sentence(noiseIn[mode].code, { right, epsilon, delta })],
+    ['people', sentence(noiseSentences[mode], { right, epsilon, delta })],
     [
       'caution',
       sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwoHospitals(epsilon, delta, isOneSum)) / 10 }),

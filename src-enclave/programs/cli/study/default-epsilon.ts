@@ -52,9 +52,9 @@ type Study = {
 export function expectEpsilonUseful(study: Study, acceptsUndescribed: boolean): void {
   const { task, labels, adapter, question, federation } = study.recipe;
   const hospitals = study.hospitals.length;
-  const noise = federation?.mode === 'steps' ? 'shares' : 'each';
+  const mode = federation?.mode ?? 'rounds';
   const obstacle = epsilonObstacle(
-    { task, labels: labels.length, adapter, isAsked: question !== undefined, noise, hospitals },
+    { task, labels: labels.length, adapter, isAsked: question !== undefined, mode, hospitals },
     {
       rows: study.expected?.rows,
       describedLabels: Object.keys(study.meanings ?? {}).length,
