@@ -2,7 +2,7 @@
 // An unfinished run or study of the last release must keep its numbers, so a value that changes moves into `TuningPolicy`.
 
 import { z } from 'zod';
-import { hasOffsets, specOf, supports, type Task } from '../schemas/tasks/index.ts';
+import { hasOffsets, responds, specOf, supports, type Task } from '../schemas/tasks/index.ts';
 
 /** `local-only` also covers a simulation's centralised baseline and the folds of a cross-validation. */
 export type TuningMode = 'train' | 'local-only' | 'synchronous' | 'rounds' | 'split';
@@ -131,6 +131,9 @@ export type RecordedPolicy = { readonly tuningPolicy?: z.infer<typeof tuningPoli
 
 /** Returns the policy that a run or study began with. */
 export const policyOf = ({ tuningPolicy = 3 }: RecordedPolicy): TuningPolicy => policies[tuningPolicy];
+
+export const corruptsSummaries = (recorded: RecordedPolicy & { readonly task: Task }): boolean =>
+  policyOf(recorded).corruptsSummaries === true && responds(recorded.task);
 
 /** Returns the policy of a new run or study. */
 export const newPolicyFor = (task: Task): 3 | 6 => (supports(task, 'head-first') ? 3 : currentTuningPolicy);

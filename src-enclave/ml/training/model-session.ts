@@ -97,7 +97,8 @@ export class ModelSession {
   }
 
   async #program(bucket: Bucket, mode: ProgramMode, isReading = false): Promise<CompiledProgram> {
-    const key = `${mode} ${isReading} ${bucket.labelled} ${bucket.wrongTokens} ${gridKey(bucket)}`;
+    const wrongTokens = mode === 'evaluate' ? 0 : bucket.wrongTokens;
+    const key = `${mode} ${isReading} ${bucket.labelled} ${wrongTokens} ${gridKey(bucket)}`;
     const build = () => ({ ...this.definition.program(bucket, mode, this.states?.cut), isReading });
     return await this.#programs.compiled(key, build);
   }

@@ -9,8 +9,7 @@ import { clauses } from '../../common/i18n/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { besideEpsilon, resultOfRun, type ResultModel } from '../../common/schemas/results/result-model.ts';
 import type { NoisyTraining, PlannedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
-import { policyOf } from '../../common/options/tuning-policy.ts';
-import { responds } from '../../common/schemas/tasks/index.ts';
+import { corruptsSummaries } from '../../common/options/tuning-policy.ts';
 import { averagedModels } from '../../migrations/recipe.ts';
 import { passesOf } from '../../common/schemas/recipe.ts';
 
@@ -31,7 +30,7 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
     adapter: adapterSentence(recipe),
     describedLabels: recipe.describedLabels,
     keywords: recipe.keywords,
-    corruptsSummaries: policyOf(recipe).corruptsSummaries === true && responds(recipe.task),
+    corruptsSummaries: corruptsSummaries(recipe),
     averagesModels: averagedModels(recipe, result.linear ?? undefined),
     partition: federation?.partition,
     isLora: recipe.adapter === 'lora',

@@ -27,8 +27,7 @@ import {
   resultOfOffice,
   type ResultModel,
 } from '../../common/schemas/results/result-model.ts';
-import { policyOf } from '../../common/options/tuning-policy.ts';
-import { responds } from '../../common/schemas/tasks/index.ts';
+import { corruptsSummaries } from '../../common/options/tuning-policy.ts';
 import { averagedModels } from '../../migrations/recipe.ts';
 import { wasDecodedByHospital } from '../../migrations/study-results.ts';
 
@@ -59,7 +58,7 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
     adapter: adapterSentence(recipe),
     describedLabels: recipe.describedLabels,
     keywords: recipe.keywords,
-    corruptsSummaries: policyOf(recipe).corruptsSummaries === true && responds(recipe.task),
+    corruptsSummaries: corruptsSummaries(recipe),
     averagesModels: averagedModels(recipe, result.linear ?? undefined),
     targetSensitivity: recipe.targetSensitivity,
     isLora: recipe.adapter === 'lora',
