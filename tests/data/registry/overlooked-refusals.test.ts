@@ -237,6 +237,21 @@ it('stops at a data period that another dataset does not have', async () => {
   await importAs('third', dated.toSpliced(2, 1));
 });
 
+it('stops at a table whose patient has a data period in another dataset', async () => {
+  const dated = Array.from({ length: 40 }, (_, at) => fhirLetter(at, { date: '2022-05-01' }));
+  const consents = dated.map((_, at) => collectedIn(at, '2020', '2098'));
+  const patient = { resourceType: 'Patient', id: 'p1', identifier: [{ value: 'MRN-7001' }] };
+  const site = await changingSite(jsonLinesFile([...dated, ...consents, patient]), { ...fhirFields, ...accepted });
+  const importWith = async (id: string) =>
+    await importFile(site.data, letterFile([...letters(100, 140), letter(140, { patient: id })]), {
+      ...site.answers,
+      task: { ...expectDefined(site.answers.task, 'task'), dataset: 'table', title: 'Table' },
+      fields: csvFields,
+    });
+  for (const id of ['p0', 'MRN-7001']) await expect(importWith(id)).rejects.toThrow('consent-doubted');
+  await expect(importWith('MRN-7002')).resolves.toMatchObject({ dataset: 'table' });
+});
+
 it('stops at a conditional delete', async () => {
   const site = await changingSite(jsonLinesFile(fhirLetters(20)), fhirFields);
   for (const url of [

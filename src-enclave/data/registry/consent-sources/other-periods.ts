@@ -41,6 +41,18 @@ async function uncoveredRows(
   return marks.filter((mark, row) => !excluded.has(row) && ownHashes(mark).some((hash) => hashes.has(hash))).length;
 }
 
+/** Returns a table's rows whose patients have a period in another dataset, under any of their IDs. */
+function undatedRows(store: Registry, { card, periods }: OtherPeriods[number], scan: ConsentScan, nowMs: number) {
+  const limited = Object.entries(periods).filter(([, spans]) => isNarrowed([always], spans, nowMs));
+  if (limited.length === 0) return [];
+  const gate = store.datasets.consent.gateOf(card.dataset);
+  const hashes = new Set(limited.flatMap(([hash]) => gate.knownAs([shortHash(hash)])));
+  return [...scan.letters].flatMap(([row, id]) => {
+    const patient = scan.patients.get(id);
+    return patient && ownHashes(patient).some((hash) => hashes.has(hash)) ? row : [];
+  });
+}
+
 export async function periodDoubts(
   store: Registry,
   others: OtherPeriods,
@@ -52,7 +64,8 @@ export async function periodDoubts(
     const { title } = other.card;
     const stored = await uncoveredRows(store, other, scan, nowMs);
     if (stored > 0) doubts.push({ kind: 'narrowed-elsewhere', title, rows: stored });
-    const incoming = scan.outsideOthers[at]?.filter((row) => !leavesOut(row, scan.letters.get(row) ?? '')).length ?? 0;
+    const outside = scan.outsideOthers?.[at] ?? undatedRows(store, other, scan, nowMs);
+    const incoming = outside.filter((row) => !leavesOut(row, scan.letters.get(row) ?? '')).length;
     if (incoming > 0) doubts.push({ kind: 'outside-period', title, rows: incoming });
   }
   return doubts;

@@ -40,8 +40,11 @@ export type ConsentScan = {
   /** The keyed hash of each letter that has a consent cell but no patient ID, by its row. */
   readonly letterHashes: ReadonlyMap<number, string>;
   readonly outsidePeriod: ReadonlySet<number>;
-  /** For each other dataset, the rows with a text that are outside its periods, unless this file replaces those. */
-  readonly outsideOthers: readonly (readonly number[])[];
+  /**
+   * For each other dataset, the rows with a text that are outside its periods, unless this file replaces those. Null for a table, whose
+   * rows have no dates.
+   */
+  readonly outsideOthers: readonly (readonly number[])[] | null;
   /** The earlier periods, updated with those of this file. */
   readonly periods: DataPeriods;
   /** The keyed hashes of the patients whose periods this file narrows. */
@@ -162,7 +165,10 @@ export async function scanConsent(
     letters,
     letterHashes,
     outsidePeriod,
-    outsideOthers: outside.slice(1).map((rows) => rows.filter((row) => letters.has(row) && !outsidePeriod.has(row))),
+    outsideOthers:
+      updated === undefined
+        ? null
+        : outside.slice(1).map((rows) => rows.filter((row) => letters.has(row) && !outsidePeriod.has(row))),
     merges: found.links,
     identifiers: [...identifiers.values()],
     unreadableRows,
