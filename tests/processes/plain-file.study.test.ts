@@ -6,11 +6,15 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
+import type { StoredRefusals } from '../../src-enclave/data/registry/known-refusals.ts';
+import { evaluateLocalOnly } from '../../src-enclave/programs/hospital/local-only-comparison.ts';
+import { whileOpen } from '../../src-enclave/programs/hospital/open-study-resources.ts';
 import { RunFolder } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, type CliEnd } from '../support/cli-process.ts';
+import { SteeredStudy } from '../support/federation/steered-study.ts';
 import { freePort } from '../support/free-port.ts';
 import { letter, letterFile, letters } from '../support/growing-dataset.ts';
 import { importFile, openStewardData, questionAnswers, writePassphrase } from '../support/steward.ts';
@@ -151,7 +155,7 @@ it('stops a running run if one of its patients withdraws, or if it cannot check 
   expect(resumed.error).toMatchObject({ code: 'people-withdrawn' });
 });
 
-it('stops a hospital in a study at a withdrawal, and resumes without the patient', async () => {
+async function studyOnFile(method: string) {
   const path = letterFile(letters(0, 40));
   const { folder } = await withFile(path);
   const withdrawAt = await withStoredLetters(folder, path);
@@ -166,19 +170,54 @@ it('stops a hospital in a study at a withdrawal, and resumes without the patient
   };
   const labels = [...new Set(letters(0, 40).map(({ ward }) => ward))].join();
   const about = '--title Wards --office Office --purpose Test --hospitals ash,birch --simulated --licence none';
-  const recipe = `--task classification --labels ${labels} --model ${join(folder, 'tiny')} --together rounds --rounds 2`;
+  const recipe = `--task classification --labels ${labels} --model ${join(folder, 'tiny')} ${method}`;
   const study = `study study ${about} ${recipe} --server ws://127.0.0.1:${await freePort()}`;
   const created = await cliHere(study.split(' '), folder, join(folder, 'elsewhere'));
   const { termsHash } = z.object({ termsHash: z.string() }).parse(JSON.parse(created.lines.at(-1) ?? ''));
   const flags = `--approve ${termsHash} --data ${path} --text note --label ward --threads 1 --confirm-reading`;
-  const joinAsAsh = () =>
-    start(`join study/send/ash.cloister-study ${flags} --passphrase-file ${writePassphrase(folder)}`, 'store');
+  const ash = `join study/send/ash.cloister-study ${flags} --passphrase-file ${writePassphrase(folder)}`;
+  return {
+    withdrawAt,
+    serve: () => start('serve study/send/wards.cloister-server'),
+    joinAsAsh: () => start(ash, 'store'),
+    joinAsBirch: () => start(`join study/send/birch.cloister-study ${flags}`),
+  };
+}
 
+const stopped = { code: 4, printed: expect.stringContaining('Resume the training') };
+
+it('stops a hospital in a study at a withdrawal, and resumes without the patient', async () => {
+  const { withdrawAt, serve, joinAsAsh, joinAsBirch } = await studyOnFile('--together rounds --rounds 2');
   const first = joinAsAsh();
   await expect.poll(first.printed, { timeout: 120_000 }).toContain('Offline');
   await withdrawAt(2);
-  start('serve study/send/wards.cloister-server');
-  start(`join study/send/birch.cloister-study ${flags}`);
-  expect(await first.ended).toMatchObject({ code: 4, printed: expect.stringContaining('Resume the training') });
+  serve();
+  joinAsBirch();
+  expect(await first.ended).toMatchObject(stopped);
   expect(await joinAsAsh().ended).toMatchObject({ code: 0, printed: expect.stringContaining('withdrawal: 1') });
+});
+
+it('takes the hidden states of a split study back at a withdrawal', async () => {
+  const { withdrawAt, serve, joinAsAsh, joinAsBirch } = await studyOnFile('--cut 1 --epochs 100 --rounds 50');
+  serve();
+  const ash = joinAsAsh();
+  joinAsBirch();
+  await expect.poll(ash.printed, { timeout: 120_000 }).toContain('of 50 started');
+  await withdrawAt(2);
+  const ended = await ash.ended;
+  expect(ended).toMatchObject(stopped);
+  expect(ended.printed).toContain('The server has deleted this hospital’s hidden states.');
+});
+
+it('stops training a local-only model at a refusal that it cannot check', async () => {
+  const study = await SteeredStudy.create('--hospitals ash,birch --together rounds');
+  const { job, services } = study.partOf('ash');
+  let refusals: StoredRefusals = null;
+  const surroundings = { emit: () => void (refusals = 'locked'), signal: new AbortController().signal };
+  const training = whileOpen(
+    job,
+    { data: { ...services.data, refusals: async () => refusals } },
+    { expect: () => {}, work: async (opened) => await evaluateLocalOnly(opened, surroundings) },
+  );
+  await expect(training).rejects.toMatchObject({ code: 'not-permitted' });
 });

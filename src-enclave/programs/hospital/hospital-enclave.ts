@@ -24,7 +24,7 @@ import { hiddenStatesFolder, removeParts } from '../../security/storage/sent-sta
 import { CutFolder, cutInputs } from './cut-folder.ts';
 import { describeRows } from './describe-rows.ts';
 import type { DisclosureGate, GateOptions } from './disclosure-gate.ts';
-import { gateOf } from './hospital-gate.ts';
+import { expectFileUsable, gateOf } from './hospital-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { expectConnectable, hospitalLink, toHospitalEvent, verified, type Route } from './hospital-link.ts';
@@ -324,6 +324,7 @@ class HospitalRun {
         examples: train.length,
         key,
         prepare: prepare.bind(this),
+        expectUsable: async () => await expectFileUsable(this.#model),
       },
       signal,
     );

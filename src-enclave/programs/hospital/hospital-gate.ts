@@ -6,14 +6,18 @@ import { effectivePrivacy, plannedPrivacySpend } from './hospital-site.ts';
 import type { Opened, ParentServices } from './open-study-resources.ts';
 import type { SwapPause } from './swap-warning.ts';
 
-/** A file has no permission and no privacy budget, but its patients can withdraw. */
-function checkOfFile({ plainFile }: Opened['model']): GateOptions['rows'] {
-  if (plainFile === undefined) return 'a file';
-  const expectPermitted = async (): Promise<void> => {
-    if (await plainFile.hasLostPeople()) throw failureFor('not-permitted', 'fileStudyWithdrawn');
-  };
-  return { expectPermitted, planned: null };
+/**
+ * A file has no permission and no privacy budget, but its patients can withdraw. A dataset's withdrawals are watched by the parent process.
+ * @throws Failure not-permitted.
+ */
+export async function expectFileUsable({ plainFile }: Opened['model']): Promise<void> {
+  if (await plainFile?.hasLostPeople()) throw failureFor('not-permitted', 'fileStudyWithdrawn');
 }
+
+const checkOfFile = (model: Opened['model']): GateOptions['rows'] =>
+  model.plainFile === undefined
+    ? 'a file'
+    : { expectPermitted: async () => await expectFileUsable(model), planned: null };
 
 export function gateOf(
   opened: Opened,

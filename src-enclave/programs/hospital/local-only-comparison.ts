@@ -23,6 +23,7 @@ import { FrozenModel, hasLinearHead } from '../../ml/training/head-first/frozen-
 import { learnHeadFirst } from '../../ml/training/head-first/head-first.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
 import { besideShared } from '../../ml/training/evaluation/paired.ts';
+import { expectFileUsable } from './hospital-gate.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
@@ -104,7 +105,11 @@ export async function evaluateLocalOnly(
   await mkdir(own, { recursive: true, mode: 0o700 });
   const running = trainAndEvaluateLocalOnly(invitation, model, await openJournal(own, 'training'), signal);
   let next = await running.next();
-  for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
+  for (; next.done !== true; next = await running.next()) {
+    emit(next.value, Date.now());
+    await expectFileUsable(model);
+  }
+  await expectFileUsable(model);
   return next.value;
 }
 

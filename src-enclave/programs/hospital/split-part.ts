@@ -39,13 +39,15 @@ type SplitPartOptions = {
   readonly examples: number;
   readonly key: Uint8Array;
   readonly prepare: () => AsyncGenerator<SplitEvent, Pick<CutFolder, 'parts' | 'sizes' | 'read' | 'forget'>, void>;
+  /** Called at each of the server's steps. If it throws, the hidden states are taken back. */
+  readonly expectUsable: () => Promise<void>;
 };
 
 const tell = (event: SplitEvent): ParticipantEvent<SplitEvent> => ({ kind: 'training', round: 1, event });
 
 /**
  * Returns the final adapter, or null if the server keeps it.
- * @throws Failure message-invalid, adapter-mismatch, transport-closed; the signal's reason if it is aborted.
+ * @throws Failure message-invalid, adapter-mismatch, transport-closed, not-permitted; the signal's reason if it is aborted.
  */
 export async function* takeSplitPart(
   options: SplitPartOptions,
@@ -84,6 +86,12 @@ export async function* takeSplitPart(
         break;
       }
       case 'step': {
+        try {
+          await options.expectUsable();
+        } catch (error) {
+          yield* takeBack(transport, termsHash, signal);
+          throw error;
+        }
         const { kind: _, isRestart, ...numbers } = message;
         if (message.round > begun) yield { kind: 'announced', round: message.round, rounds, quorum: 1, deadline: null };
         begun = message.round;

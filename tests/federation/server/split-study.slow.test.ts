@@ -100,6 +100,7 @@ function splitHospital(
               rounds: terms.recipe.federation.rounds,
               examples: 6,
               key,
+              expectUsable: async () => {},
               prepare: async function* () {
                 yield* [];
                 return await Promise.resolve(toy.folder);

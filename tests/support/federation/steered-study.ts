@@ -117,8 +117,8 @@ export class SteeredStudy {
     this.#computers.set(hospital, new Computer());
   }
 
-  /** Starts the hospital's process, and waits until it is connected, knows that it cannot connect, or has ended. */
-  async start(hospital: string): Promise<void> {
+  /** Returns what the hospital's process gets from its parent. */
+  partOf(hospital: string) {
     const columns = { text: 'note', label: 'ward', person: 'patient', pair: null, answer: null };
     const split = { kind: 'ratio', train: 0.6, validation: 0.2, test: 0.2 };
     const data = join(this.folder, `${hospital}.csv`);
@@ -142,6 +142,12 @@ export class SteeredStudy {
       data: { folderKey: async () => null, openData: unregistered, expectPermitted: unregistered },
       takeTurn: async () => await Promise.resolve(() => undefined),
     };
+    return { job, services };
+  }
+
+  /** Starts the hospital's process, and waits until it is connected, knows that it cannot connect, or has ended. */
+  async start(hospital: string): Promise<void> {
+    const { job, services } = this.partOf(hospital);
     const computer = this.at(hospital);
     this.#run(computer, async (surroundings) => await runHospital(job, { ...surroundings, ...services }));
     while (computer.process !== null && !['open', 'offline'].includes(computer.progress.link.state)) await pause(5);
