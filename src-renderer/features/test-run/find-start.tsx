@@ -131,7 +131,7 @@ function TestRunForm({
     task: columns.pair === null ? 'classification' : 'pair',
     labels: source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0,
     adapter: 'head',
-    mode: kind === 'train' ? 'central' : 'rounds',
+    mode: kind === 'train' ? 'central' : 'steps',
     hospitals: testRunHospitals,
   } as const;
   const blockedReason =
