@@ -3,7 +3,8 @@
 // number of people in a sum divided by the noise multiplier of one Gaussian mechanism with the same ε, so twice as many people tolerate
 // twice the noise.
 
-import { modeOf, type RunPlan } from '../results/run-plan.ts';
+import type { modeOf, RunPlan } from '../results/run-plan.ts';
+import type { Recipe } from '../recipe.ts';
 import { minShownCount } from '../study/count-terms.ts';
 import { hasPair, specOf, type Task, labelsWholeTexts, hasTwoClasses } from '../tasks/index.ts';
 import { sentence, type Sentence } from '../../i18n/sentence.ts';
@@ -155,22 +156,26 @@ export function sizeSentence(run: NoisyRun, people: number | null): Sentence | n
   return people < args.fewest ? sentence('noise.tooFew', args) : null;
 }
 
+type Trained = Pick<Recipe, 'task' | 'labels' | 'adapter' | 'question'> & {
+  readonly federation?: { readonly mode: NoisyRun['mode'] } | null | undefined;
+};
+
+/** Returns the settings for these estimates, as far as a recipe determines them. */
+export const noisyRecipe = (recipe: Trained, hospitals: number): Omit<NoisyRun, 'epsilon'> => ({
+  task: recipe.task,
+  labels: recipe.labels.length,
+  adapter: recipe.adapter,
+  isAsked: recipe.question !== undefined,
+  mode: recipe.federation?.mode ?? 'central',
+  hospitals,
+});
+
 /** Returns a plan's noise settings and its total number of people, or null if it does not use differential privacy. */
-export function plannedNoise(plan: RunPlan): [run: NoisyRun, people: number] | null {
-  const { privacy } = plan;
+export function plannedNoise({ privacy, recipe }: RunPlan): [run: NoisyRun, people: number] | null {
   if (privacy === undefined) return null;
   const parties = Object.values(privacy.parties);
-  const { task, labels, adapter, question } = plan.recipe;
   return [
-    {
-      epsilon: privacy.epsilon,
-      task,
-      labels: labels.length,
-      adapter,
-      isAsked: question !== undefined,
-      mode: modeOf(plan),
-      hospitals: parties.length,
-    },
+    { ...noisyRecipe(recipe, parties.length), epsilon: privacy.epsilon },
     parties.reduce((sum, { people }) => sum + people, 0),
   ];
 }

@@ -10,7 +10,7 @@ import {
 import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
 import { choiceSentences } from '../dp/costly-choices.ts';
-import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
+import { costSentence, noisyRecipe, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { linearForm, isReadWhole } from '../../options/reading.ts';
 import { adapterSentence, optionClauses, trainsEmbeddings } from '../../options/recorded.ts';
 import { hasPair } from '../tasks/index.ts';
@@ -401,17 +401,8 @@ function splitRows(terms: TermsIn<'split'>): Rows {
 const noiseSentences = { rounds: 'terms.noise', steps: 'terms.sharedNoise', split: 'terms.serverNoise' } as const;
 
 /** Returns the settings for estimating the cost of differential privacy, as far as the terms determine them. */
-export function noisyStudy(terms: StudyTerms): Omit<NoisyRun, 'epsilon'> {
-  const { task, labels, adapter, question, federation } = terms.recipe;
-  return {
-    task,
-    labels: labels.length,
-    adapter,
-    isAsked: question !== undefined,
-    mode: federation.mode,
-    hospitals: terms.hospitals.length,
-  };
-}
+export const noisyStudy = ({ recipe, hospitals }: StudyTerms): Omit<NoisyRun, 'epsilon'> =>
+  noisyRecipe(recipe, hospitals.length);
 
 function privacyRows(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
   const { mode, recipe } = decodeTerms(terms);

@@ -4,6 +4,7 @@ import { Failure } from '../../../common/base/failure.ts';
 import { refusalsOf, reasonText } from '../../../common/options/combinations/refusals.ts';
 import { definitionOf, type Choices } from '../../../common/options/combinations/settings.ts';
 import { decliningFlags, epsilonObstacle, studyDefaults } from '../../../common/options/study-defaults.ts';
+import { noisyRecipe } from '../../../common/schemas/dp/noise-costs.ts';
 import { isUnattested } from '../../../common/schemas/study/unattested.ts';
 import type { Recipe } from '../../../common/schemas/recipe.ts';
 import type { GivenFlags } from '../invocation.ts';
@@ -50,17 +51,12 @@ type Study = {
  * @throws Failure option-invalid if the default ε would give a useless model.
  */
 export function expectEpsilonUseful(study: Study, acceptsUndescribed: boolean): void {
-  const { task, labels, adapter, question, federation } = study.recipe;
-  const hospitals = study.hospitals.length;
-  const mode = federation?.mode ?? 'rounds';
-  const obstacle = epsilonObstacle(
-    { task, labels: labels.length, adapter, isAsked: question !== undefined, mode, hospitals },
-    {
-      rows: study.expected?.rows,
-      describedLabels: Object.keys(study.meanings ?? {}).length,
-      isContinued: study.from !== undefined,
-    },
-  );
+  const { task } = study.recipe;
+  const obstacle = epsilonObstacle(noisyRecipe(study.recipe, study.hospitals.length), {
+    rows: study.expected?.rows,
+    describedLabels: Object.keys(study.meanings ?? {}).length,
+    isContinued: study.from !== undefined,
+  });
   const anyway = `--epsilon ${epsilon} to use it anyway`;
   if (obstacle?.kind === 'task')
     throw cannotWork(`With --task ${task}, the noise is likely to leave a useless model.`, `Pass ${anyway}`);
