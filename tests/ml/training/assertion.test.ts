@@ -21,6 +21,19 @@ it('reads the opening of a sentence that exceeds the window', async () => {
 });
 
 it.each([
+  ['No consolidation, large effusion or «pneumothorax» identified.', 'negated'],
+  ['No nodule, suspicious opacity, «pneumothorax», or effusion.', 'negated'],
+  ['No masses, «hepatomegaly», or splenomegaly were noted.', 'negated'],
+  ['No fever or rash since the «surgery».', 'affirmed'],
+  ['No fever or rash, but «gout».', 'affirmed'],
+  ['No fever, taking «aspirin» or ibuprofen.', 'affirmed'],
+  ['He has «gout» without fever or rash.', 'affirmed'],
+])('denies the items of a list, and nothing beyond it: %j', async (marked, assertion) => {
+  const { text, mention } = withMention(marked);
+  expect(await judgeIn(layoutOf(text, true))(mention)).toMatchObject({ assertion });
+});
+
+it.each([
   ['No pain. Dr. Lee found «gout». Well.', 'Dr. Lee found «».'],
   ['Well. «Gout»? No. Seen.', '«»? No.'],
   ['no pain\n«gout»\nno rash', '«»'],

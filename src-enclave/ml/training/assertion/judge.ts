@@ -6,7 +6,8 @@ import { flatParameters } from '../../engine/parameter-layout.ts';
 import { floatTensors, readSafetensorsFile } from '../../model/weights/safetensors-file.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import { AssertionModel } from './assertion-model.ts';
-import type { Judged } from './assertion.ts';
+import { assertions, isDenial, type Judged } from './assertion.ts';
+import { isInDeniedList } from './denied-list.ts';
 import type { MarkedSentence } from './sentence.ts';
 
 /** @throws Failure model-missing, model-corrupt. */
@@ -25,12 +26,19 @@ export type Judge = (mention: TextRange) => Promise<Judged>;
 
 type SplitText = { readonly text: string; readonly sentenceAround: (mention: TextRange) => MarkedSentence };
 
+function asDenied({ assertion: given, language }: Judged): Judged {
+  const assertion = given === 'other' ? 'other-negated' : 'negated';
+  return { assertion, language, probabilities: assertions.map((one) => Number(one === assertion)) };
+}
+
 /** Returns a function that judges mentions in this text, and reads each sentence only once. */
 export function judgeIn({ text, sentenceAround }: SplitText): Judge {
   const known = new Map<string, Float32Array>();
   return (mention) =>
     withModel(async ({ model, parameters }): Promise<Judged> => {
-      const judged = await model.judge(sentenceAround(mention), parameters, known);
+      const sentence = sentenceAround(mention);
+      const judged = await model.judge(sentence, parameters, known);
+      if (!isDenial(judged.assertion) && isInDeniedList(sentence)) return asDenied(judged);
       return judged.language === 'german' && !germanWord.test(text) ? { ...judged, language: 'foreign' } : judged;
     });
 }

@@ -32,7 +32,7 @@ export function sentenceAround(text: string, { start, end }: TextRange): MarkedS
 }
 
 const denialSign =
-  /\b(?:no|not|nor|non\w*|nothing|nobody|never|neither|nil|n|false|without|w\/o|den[yi]\w*|neg\w*|absen\w+|free|lack\w*|exclud\w+|rule[sd]|failed|rather)\b|n['’]t\b|-ve\b|[☐□]|[[(][ -]?[\])]/i;
+  /\b(?:no|not|nor|non\w*|nothing|nobody|never|neither|nil|n|false|without|w\/o|den[yi]\w*|neg\w*|absen\w+|free|clear of|lack\w*|exclud\w+|rule[sd]|failed|rather)\b|n['’]t\b|-ve\b|[☐□]|[[(][ -]?[\])]/i;
 
 /**
  * True if anything in the mention's sentence could deny it. The model finds the scope of a denial, but it also takes "the valve is normal"

@@ -26,6 +26,12 @@ const earlierLayout = (text: string): Layout => ({
 
 type Sentence = Omit<Statement, 'text'>;
 
+/** A value stays with an abbreviation such as "Wt." before it, but the number of a list's item does not. */
+const isValueOf = (letter: string, before: TextRange, { start, end }: TextRange): boolean =>
+  /^ *\d$/.test(letter.slice(before.end, start + 1)) &&
+  !/\p{L}{7}\.$/u.test(letter.slice(before.start, before.end)) &&
+  !/^\d[.)] /.test(letter.slice(start, end));
+
 /** Returns the sentences in the letter's order, and the page headers and footers that interrupt one. */
 function sentencesIn(letter: string) {
   const sentences: Sentence[] = [];
@@ -35,8 +41,7 @@ function sentencesIn(letter: string) {
   for (const statement of [...byStart.values()].toSorted((a, b) => a.start - b.start)) {
     const { start, end } = statement;
     const open = sentences.at(-1);
-    // A value stays with an abbreviation such as "Wt." before it.
-    if (open && /^ *\d$/.test(letter.slice(open.end, start + 1))) sentences.splice(-1, 1, { ...open, end });
+    if (open && isValueOf(letter, open, statement)) sentences.splice(-1, 1, { ...open, end });
     else if (open && start < open.end) interruptions.push(statement);
     else sentences.push(statement);
   }

@@ -25,7 +25,9 @@ it.each([
   ['Family history:\n- Asthma\nWeight: «80 kg»', 'Weight: «80 kg»'],
   ['Well.\n«Gout»:\nnever had it\n\nSeen.', '«Gout»: never had it'],
   ['Well. Wt. «80 kg». Seen.', 'Wt. «80 kg».'],
-  ['Seen. 2. «Gout»: yes, rash: no', 'Seen. 2. «Gout»: yes, rash: no'],
+  ['Seen. 2. «Gout»: yes, rash: no', '2. «Gout»: yes, rash: no'],
+  ['1. No pain. 2. «Gout».', '2. «Gout».'],
+  ['No pneumothorax. 8 mm «nodule».', '8 mm «nodule».'],
   ['Suspected «gout». This was ruled out.', 'Suspected «gout». This was ruled out.'],
 ])('finds the sentence in %j', (marked, wanted) => {
   const { text, mention: range } = withMention(marked);
