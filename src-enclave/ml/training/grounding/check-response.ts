@@ -77,6 +77,18 @@ async function checkFinding(
   return [marked(given.some(isOpposite) ? 'denial' : 'relative', word)];
 }
 
+const acuteDisease = /\b(acute|active)(?: [\p{L},]+){0,5}? (?:abnormalit|disease|finding|process)/giu;
+
+/** Marks "acute cardiopulmonary disease", which names no finding to compare, unless it is denied or the input has something acute. */
+function checkAcuity(statement: Passage, input: readonly Passage[]): readonly Unsupported[] {
+  const isAffirmed = ({ text }: Passage): boolean => !hasDenialSign({ before: '', mention: text, after: '' });
+  if (!isAffirmed(statement) || input.some((one) => /\b(?:acute|active)\b/i.test(one.text) && isAffirmed(one)))
+    return [];
+  return Array.from(statement.text.matchAll(acuteDisease), ({ 1: word = '', index }) =>
+    marked('finding', { start: statement.start + index, end: statement.start + index + word.length }),
+  );
+}
+
 /** Blanks the reasoning before a response, which is not a statement about the patient. The offsets stay the same. */
 const withoutReasoning = (response: string): string =>
   response.replace(/^[^]*<\/think>/, (reasoning) => ' '.repeat(reasoning.length));
@@ -100,6 +112,7 @@ export async function checkResponse(whole: string, input: string): Promise<Check
     const [words = [], own] = [matched[at], details.filter((detail) => isWithin(detail, statement))];
     marks.push(
       ...misplaced({ passages: [statement], details: own }, words).map((detail) => marked(detail.kind, detail)),
+      ...checkAcuity(statement, passages),
     );
     for (const word of words.filter((one) => one.isClinical && isFree(one.word)))
       marks.push(...checkQualifiers(word, statement, passages), ...(await checkFinding(word, statement, read)));

@@ -10,9 +10,9 @@ const fillers: ReadonlySet<string> = new Set([
   ...`about after all also am pm been before can could did does don't else feel feeling get got her here him how its just like may more much
     now ok okay other our out really she should since some take taken takes taking them then there these they this very what when
     where which who will would yeah yes you
-    abnormal abnormalities abnormality acute cardiopulmonary care chronic clinic complaint complaints condition conditions diagnosed disease diseases
-    disorder doctor drug drugs etiology female health healthy illnesses known male medicine medicines mellitus noncontributory
-    normal physical physician severe symptom symptoms therapy treated treatment treatments unremarkable
+    abnormal abnormalities abnormality acute cardiopulmonary cardiothoracic care chronic clinic complaint complaints condition conditions diagnosed disease diseases
+    disorder doctor drug drugs etiology female health healthy illnesses intrathoracic known male medicine medicines mellitus noncontributory
+    normal physical physician radiographic severe symptom symptoms therapy treated treatment treatments unremarkable
     hinweis nachweis patientin unauffällig vorstellung`.split(/\s+/),
 ]);
 
@@ -23,7 +23,7 @@ export const isContent = (word: string, isAbbreviation: boolean): boolean =>
 const bodyParts: ReadonlySet<string> = new Set(
   `abdomen abdominal ankle arm bladder bone bowel brain breast cardiac chest colon ear elbow eye feet finger foot hand head heart hip joint
     kidney knee leg liver lobe lung muscle neck nose pelvis pleural prostate pulmonary renal rib shoulder skin spine stomach throat
-    thyroid toe urinary wrist`.split(/\s+/),
+    thoracic thorax thyroid toe urinary wrist`.split(/\s+/),
 );
 
 export const isBodyPart = (word: string): boolean => bodyParts.has(word.replace(/(?<!i)s$/, ''));
@@ -38,7 +38,7 @@ const ending = /(?:ations?|ically|ings?|ness|ions?|ful|ies|ied|ous|ive|al|ed|er|
 export function stemOf(word: string): string {
   const spelled = spellingOf(word);
   const stem = spelled.replace(ending, '');
-  return stem.length < 3 ? spelled : stem.replace(/(?<=.{4})er$/, '');
+  return stem.length < 3 ? spelled : stem.replace(/(?<=.{4})(?:er|at)$/, '');
 }
 
 /** Returns true if two terms may be opposites, which the encoder finds as similar as synonyms. */

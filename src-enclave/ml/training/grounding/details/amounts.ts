@@ -40,8 +40,9 @@ function boundOf(text: string, { start, unitEnd, unit }: NumberMention): '' | '<
 function listNumbers(text: string): ReadonlySet<number> {
   const offsets = new Set<number>();
   let last = 0;
-  for (const { 0: digits, index } of text.matchAll(/(?<=(?:^|[\n.:]) *)\d{1,2}(?=[.)](?:\s|$))/g)) {
-    const isFirst = digits === '1' && /^[.)] +\p{L}/u.test(text.slice(index + 1, index + 6));
+  for (const { 0: digits, index } of text.matchAll(/(?<=(?:^|[\n.:]) *)\d{1,2}(?=[.)](?:[\s\p{Lu}]|$))/gu)) {
+    const item = text.slice(index + 2, index + 6);
+    const isFirst = digits === '1' && (index === 0 ? /\S/ : /^ *\p{L}/u).test(item);
     if (!isFirst && (last === 0 || Number(digits) !== last + 1)) continue;
     last = Number(digits);
     offsets.add(index);
