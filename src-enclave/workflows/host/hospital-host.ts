@@ -4,6 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../../common/base/expect.ts';
 import { asError, Failure, failureFromRecord, recordOfFailure } from '../../common/base/failure.ts';
+import { createSerialQueue } from '../../common/base/serial-queue.ts';
 import { ownModule, smallHeap } from '../../common/base/source-program.ts';
 import type { CountedBytes } from '../../security/ledger/egress.ts';
 import { RemoteFailure } from '../../common/ipc/contract.ts';
@@ -158,6 +159,12 @@ export class HospitalKilled extends Failure {
   }
 }
 
+function refusalOf(error: unknown): ToEnclave {
+  const isKnown = error instanceof Failure || error instanceof RemoteFailure;
+  const failure = isKnown ? error : failureFor('engine-failed', 'hospitalDataUnavailable');
+  return { kind: 'data-refused', failure: recordOfFailure(failure) };
+}
+
 export function startHospital(options: HospitalProcessOptions): HospitalProcess {
   const { job, onEvent = () => {}, onBytes = () => {}, onOutput = () => {}, proxyOf } = options;
   const child = (options.fork ?? nodeFork)({
@@ -212,15 +219,11 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   const data = (): DataKeeper => expectDefined(options.data, 'registered dataset');
   const counted = (enclave: SealedBytes): CountedBytes => ({ enclave, relay: relayed, received });
 
-  /** Sends the result of a request to the enclave. If the request fails, sends a refusal with the failure's code and message. */
+  const inOrder = createSerialQueue();
+  /** Sends the result of a request, or a refusal if it fails. The enclave matches the results to its requests by their order. */
   const answered = async (answer: () => Promise<ToEnclave>): Promise<void> => {
-    try {
-      post(await answer());
-    } catch (error) {
-      const isKnown = error instanceof Failure || error instanceof RemoteFailure;
-      const refusal = isKnown ? error : failureFor('engine-failed', 'hospitalDataUnavailable');
-      post({ kind: 'data-refused', failure: recordOfFailure(refusal) });
-    }
+    const result = answer().catch(refusalOf);
+    await inOrder(async () => post(await result));
   };
 
   const computed = async (call: number, request: unknown): Promise<void> => {
