@@ -3,6 +3,7 @@
 // This is step 2 of 4 of the paper's method 2 (docs/architecture.md#the-paper). Next, federation/server/server-layers.ts collects the
 // states.
 
+import { setTimeout as pause } from 'node:timers/promises';
 import { sumOf } from '../../common/base/sums.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
@@ -39,9 +40,12 @@ type SplitPartOptions = {
   readonly examples: number;
   readonly key: Uint8Array;
   readonly prepare: () => AsyncGenerator<SplitEvent, Pick<CutFolder, 'parts' | 'sizes' | 'read' | 'forget'>, void>;
-  /** Called at each of the server's steps. If it throws, the hidden states are taken back. */
+  /** Called repeatedly while the server may have the hidden states. If it throws, they are taken back. */
   readonly expectUsable: () => Promise<void>;
 };
+
+/** The interval of `expectUsable`, which is that at which the parent process watches a dataset. */
+const watchMs = 1000;
 
 const tell = (event: SplitEvent): ParticipantEvent<SplitEvent> => ({ kind: 'training', round: 1, event });
 
@@ -62,12 +66,22 @@ export async function* takeSplitPart(
   let prepared = await preparing.next();
   for (; prepared.done !== true; prepared = await preparing.next()) yield tell(prepared.value);
   const folder = prepared.value;
+  yield* takeBackUnlessUsable(options, first, signal);
   const parts = await folder.parts();
   const key = Buffer.from(options.key).toString('base64');
   await transport.send(encodeSplitMessage({ kind: 'offer', planHash: termsHash, key, parts: [...parts] }));
   let begun = 0;
-  for (let next = first; ; next = transport.receive(signal)) {
-    const { message, tensors } = readSplitMessage(await next);
+  // The server sends nothing while it waits for other hospitals or fits the linear stage, so the checks do not wait for its messages.
+  const checkIsDue = async (): Promise<null> => await pause(watchMs, null, { ref: false });
+  let [next, due] = [first, checkIsDue()];
+  for (;;) {
+    const frame = await Promise.race([due, next]);
+    if (frame === null) {
+      yield* takeBackUnlessUsable(options, next, signal);
+      due = checkIsDue();
+      continue;
+    }
+    const { message, tensors } = readSplitMessage(frame);
     switch (message.kind) {
       case 'want': {
         const sizes = await folder.sizes();
@@ -86,12 +100,6 @@ export async function* takeSplitPart(
         break;
       }
       case 'step': {
-        try {
-          await options.expectUsable();
-        } catch (error) {
-          yield* takeBack(transport, termsHash, signal);
-          throw error;
-        }
         const { kind: _, isRestart, ...numbers } = message;
         if (message.round > begun) yield { kind: 'announced', round: message.round, rounds, quorum: 1, deadline: null };
         begun = message.round;
@@ -122,6 +130,20 @@ export async function* takeSplitPart(
       default:
         throw invalid(`unexpected message type ${message.kind}`);
     }
+    next = transport.receive(signal);
+  }
+}
+
+async function* takeBackUnlessUsable(
+  { expectUsable, transport, termsHash }: SplitPartOptions,
+  pending: Promise<Uint8Array>,
+  signal?: AbortSignal,
+): AsyncGenerator<ParticipantEvent<never>, void, void> {
+  try {
+    await expectUsable();
+  } catch (error) {
+    yield* takeBack(transport, termsHash, signal, pending);
+    throw error;
   }
 }
 
@@ -149,12 +171,15 @@ export async function* withDeltas(
  * Makes the server stop training on this hospital's hidden states and delete them, while the hospital stays enrolled. Hidden states are
  * uploaded in parts, and this replaces the list of parts with a single one that does not exist; the server requests that part once it has
  * deleted the others. Servers of every release behave this way, and then wait as if the hospital had not sent anything yet. Yields the last
- * round that learned from the states. @throws Failure transport-closed, message-invalid.
+ * round that learned from the states.
+ * @param pending The next frame, if the caller has already asked for it.
+ * @throws Failure transport-closed, message-invalid.
  */
 export async function* takeBack(
   transport: Transport,
   termsHash: string,
   signal?: AbortSignal,
+  pending?: Promise<Uint8Array>,
 ): AsyncGenerator<ParticipantEvent<never>, void, void> {
   const nothing = encodeSplitMessage({ kind: 'offer', planHash: termsHash, key: noStatesKey, parts: ['0'.repeat(64)] });
   // The offer is sent twice to detect the end of the server's messages. The last round's result, if there is one, arrives between the
@@ -162,8 +187,8 @@ export async function* takeBack(
   await transport.send(nothing);
   await transport.send(nothing);
   let last: Extract<SplitMessage, { kind: 'result' }> | null = null;
-  for (let answers = 0; answers < 2;) {
-    const { message } = readSplitMessage(await transport.receive(signal));
+  for (let answers = 0, next = pending; answers < 2; next = undefined) {
+    const { message } = readSplitMessage(await (next ?? transport.receive(signal)));
     if (message.kind === 'want') answers++;
     if (message.kind === 'result') last = message;
   }
