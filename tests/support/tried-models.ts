@@ -111,6 +111,7 @@ function prediction(id: string, state: PredictionState['state']): PredictionStat
 }
 
 const question: PredictionState['question'] = { kind: 'id-kind', idKinds: ['hospital'] };
+const period: PredictionState['question'] = { kind: 'period' };
 
 export const tryScenarios = <State>(id: string, empty: () => State, withRun: () => State) => [
   { name: 'try', place: `#/try/${id}`, state: withRun },
@@ -124,5 +125,10 @@ export const tryScenarios = <State>(id: string, empty: () => State, withRun: () 
     name: 'try-file-question',
     place: `#/try/${id}`,
     state: () => ({ ...withRun(), prediction: { ...prediction(id, 'stopped'), progress: null, question } }),
+  },
+  {
+    name: 'try-file-period',
+    place: `#/try/${id}`,
+    state: () => ({ ...withRun(), prediction: { ...prediction(id, 'stopped'), progress: null, question: period } }),
   },
 ];

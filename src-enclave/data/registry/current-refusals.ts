@@ -18,7 +18,7 @@ export const storedProtection = async (dataRoot: string) => await protectionOf(p
 
 export function currentRefusals(dataRoot: string, { opened, tryOpening }: StoredData): ReadRefusals {
   let closed: { readonly refusals: StoredRefusals; readonly hasChanged: () => Promise<boolean> } | undefined;
-  let read: { readonly register: unknown; readonly refusals: StoredRefusals } | undefined;
+  let read: { readonly register: unknown; readonly names: string; readonly refusals: StoredRefusals } | undefined;
   return async () => {
     if (opened() === null && (closed === undefined || (await closed.hasChanged()))) {
       const hasChanged = await watchForRefusals(dataRoot);
@@ -34,8 +34,10 @@ export function currentRefusals(dataRoot: string, { opened, tryOpening }: Stored
     }
     closed = undefined;
     const { register } = data.datasets.consent;
-    if (read?.register !== register)
-      read = { register, refusals: await (await import('./known-refusals.ts')).knownRefusals(data) };
+    // An import records its decisions before its dataset, whose letters and data periods count too.
+    const names = data.datasets.names().join();
+    if (read?.register !== register || read.names !== names)
+      read = { register, names, refusals: await (await import('./known-refusals.ts')).knownRefusals(data) };
     return read.refusals;
   };
 }

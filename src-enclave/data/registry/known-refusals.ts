@@ -3,8 +3,10 @@
 
 import { z } from 'zod';
 import { maskingOfReport, maskingSchema } from '../../common/schemas/datasets/masking.ts';
+import { shortHash } from '../../security/storage/person-key.ts';
+import { keptConsent, limitedPatients } from './consent-sources/kept-consent.ts';
 import { knownPatients } from './consent/known-patients.ts';
-import { registerItemSchema } from './consent/register-content.ts';
+import { packHashes, registerItemSchema } from './consent/register-content.ts';
 import { ownHashes } from './consent/row-gate.ts';
 import type { Stores } from './stores.ts';
 
@@ -20,10 +22,12 @@ export const knownRefusalsSchema = z.object({
       letters: z.array(z.tuple([z.number(), z.number()])),
     }),
   ),
+  /** The packed hashes of all IDs of the patients whose consent has a FHIR data period. */
+  withPeriod: z.string(),
 });
 export type KnownRefusals = z.infer<typeof knownRefusalsSchema>;
 
-/** It is null if this computer knows of no refusal, and `locked` if its stored data may hold one. */
+/** It is null if this computer knows of no refusal and no data period, and `locked` if its stored data may hold one. */
 export const storedRefusalsSchema = z.union([knownRefusalsSchema, z.literal('locked'), z.null()]);
 export type StoredRefusals = z.infer<typeof storedRefusalsSchema>;
 
@@ -33,7 +37,11 @@ export type ReadRefusals = () => Promise<StoredRefusals>;
 export async function knownRefusals(store: Pick<Stores, 'vault' | 'datasets'>): Promise<KnownRefusals | null> {
   const current = store.datasets.consent;
   const { register } = current;
-  if (!register.entries.some(({ decision }) => decision === 'refused')) return null;
+  const withPeriod = store.datasets.names().flatMap((dataset) => {
+    const limited = limitedPatients(keptConsent(store.vault, dataset).periods, Date.now());
+    return limited.flatMap((hash) => current.gateOf(dataset).knownAs([shortHash(hash)]));
+  });
+  if (withPeriod.length === 0 && !register.entries.some(({ decision }) => decision === 'refused')) return null;
   const imports = (await knownPatients(store)).map(({ dataset, card, marks }) => {
     const gate = current.gateOf(dataset);
     return {
@@ -48,5 +56,6 @@ export async function knownRefusals(store: Pick<Stores, 'vault' | 'datasets'>): 
     personKey: Buffer.from(store.vault.subkey('person-key')).toString('hex'),
     register: [...register.items],
     imports,
+    withPeriod: packHashes(withPeriod),
   };
 }

@@ -1,4 +1,5 @@
-// Tells from the audit log, which is not encrypted, whether stored data that is locked may hold a refusal. In any doubt it may.
+// Tells from the audit log, which is not encrypted, whether stored data that is locked may hold a refusal or a data period. In any
+// doubt it may.
 
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -13,7 +14,8 @@ import { pathsIn } from '../../security/storage/vault-paths.ts';
 const refusingActions = /^(?:records\.withdrawn|withdrawal\.|data\.)/;
 
 const mayRefuse = (event: RecordEvent): boolean =>
-  event.kind === 'event' && (refusingActions.test(event.action) || event.ids?.['refusals'] !== undefined);
+  event.kind === 'event' &&
+  (refusingActions.test(event.action) || (event.ids?.['refusals'] ?? event.ids?.['periods']) !== undefined);
 
 export async function mayHoldRefusals(dataRoot: string): Promise<boolean> {
   const { ledger, vault } = dataFolders(dataRoot);

@@ -8,24 +8,15 @@ import type { Masking } from '../../common/schemas/datasets/masking.ts';
 import { shortHash } from '../../security/storage/person-key.ts';
 import { cellIn } from '../readers/column-names.ts';
 import { identifiersToRedact } from '../readers/own-identifiers.ts';
-import type { NumberedRecord, RevisionObserver } from '../readers/source-types.ts';
-import { idReader } from '../rows/plain/patient-column.ts';
-import type { ScreenedFile } from '../rows/plain/screen-file.ts';
+import type { NumberedRecord } from '../readers/source-types.ts';
 import { gateOfKind } from './consent/id-kinds.ts';
 import { Register } from './consent/register.ts';
 import { RowGate } from './consent/row-gate.ts';
+import { rowsWithIds, type CheckedFile } from './file-ids.ts';
 import { SpellingHashes } from './key-spellings.ts';
 import type { KnownRefusals } from './known-refusals.ts';
 import { textMark } from './row-marks.ts';
 import { isDistinctive } from './same-letter.ts';
-
-export type CheckedFile = Pick<ScreenedFile, 'idColumns' | 'isRefused' | 'records'> & {
-  readonly path: string;
-  readonly text: string;
-  readonly pair: string | null;
-  /** The kind of the file's IDs. `own` means that no stored dataset uses them. */
-  readonly idKind: string | null;
-};
 
 /** An ID of the file under which somebody has refused. */
 type Match = {
@@ -112,28 +103,6 @@ export async function withdrawnLetters(file: CheckedFile, { imports }: KnownRefu
   return rows;
 }
 
-/** The identifiers of each FHIR Patient, by its resource ID. */
-type Identifiers = Map<string, Set<string>>;
-
-/** A FHIR patient also has the IDs that are linked to it and the identifiers of them all, which have no column. */
-function idsReader({ idColumns }: CheckedFile, identifiers: Identifiers) {
-  const readers = idColumns.map((column) => ({ column, idIn: idReader(column) }));
-  return (record: NumberedRecord) => {
-    const { document, linkedIds = [] } = record;
-    const further = [document?.patientId ?? '', ...linkedIds].flatMap((id) => [...(identifiers.get(id) ?? [])]);
-    return [
-      ...readers.map(({ column, idIn }) => ({ column, id: idIn(record) })),
-      ...[...linkedIds, ...further].map((id) => ({ column: null, id })),
-    ];
-  };
-}
-
-const collectorOf = (identifiers: Identifiers): RevisionObserver => ({
-  addRetraction: () => undefined,
-  addLink: () => undefined,
-  addIdentifier: (id, value) => void identifiers.set(id, (identifiers.get(id) ?? new Set<string>()).add(value)),
-});
-
 /** @throws Failure option-invalid for an unknown kind, because a typing error would let the patients in. */
 function statedKind({ idKind }: CheckedFile, gates: readonly KindGate[]): string | null {
   const idKinds = [...new Set(['own', ...gates.map((one) => one.idKind)])];
@@ -151,12 +120,10 @@ export async function withdrawnRows(file: CheckedFile, known: KnownRefusals, now
   const matchOf = matcherFor(known, gates);
   const isStoredLetter = await letterTestFor(known, file);
   const matches = new Map<string, Match | null>();
-  const identifiers: Identifiers = new Map();
-  const idsOf = idsReader(file, identifiers);
-  for await (const record of file.records({ skips: file.isRefused, listsIdentifiers: true }, collectorOf(identifiers)))
-    for (const { column, id } of idsOf(record)) {
+  for await (const { record, ids } of rowsWithIds(file))
+    for (const { column, id } of ids) {
       const key = JSON.stringify([column, id]);
-      if (id !== '' && !matches.has(key)) matches.set(key, matchOf(id));
+      if (!matches.has(key)) matches.set(key, matchOf(id));
       const match = matches.get(key);
       if (!match) continue;
       match.rows.push(record.row);

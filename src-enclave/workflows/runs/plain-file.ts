@@ -9,6 +9,7 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { leftOutNotes } from '../../common/i18n/left-out-messages.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { withSourceFlags } from '../../common/options/consent-flags.ts';
+import { storedPeriods } from '../../common/schemas/datasets/open-consent-values.ts';
 import { sha256OfSource } from '../../data/readers/source-digest.ts';
 import type { ReadRefusals, StoredRefusals } from '../../data/registry/known-refusals.ts';
 import { screenFile, type ScreenedFile } from '../../data/rows/plain/screen-file.ts';
@@ -32,16 +33,20 @@ type FileColumns = Pick<DatasetOptions, 'path' | 'reading' | 'text' | 'pair' | '
 async function rowsInRegister(
   { path, text, pair }: FileColumns,
   screened: ScreenedFile,
-  { idKind = null }: PatientChoices,
+  choices: PatientChoices,
   known: StoredRefusals,
 ): Promise<readonly number[]> {
   if (known === null) return [];
   if (known === 'locked') throw failureFor('vault-locked', 'refusalsLocked', { name: basename(path) });
   const { withdrawnLetters, withdrawnRows } = await import('../../data/registry/withdrawn-rows.ts');
-  const file = { ...screened, path, text, pair: pair ?? null, idKind };
-  return screened.idColumns.length > 0
-    ? await withdrawnRows(file, known, Date.now())
-    : await withdrawnLetters(file, known);
+  const file = { ...screened, path, text, pair: pair ?? null, idKind: choices.idKind ?? null };
+  if (screened.idColumns.length === 0) return await withdrawnLetters(file, known);
+  const withdrawn = await withdrawnRows(file, known, Date.now());
+  if (withSourceFlags({}, choices).notConsent?.includes(storedPeriods) !== true) {
+    const { expectNoPeriods } = await import('../../data/registry/rows-with-periods.ts');
+    await expectNoPeriods(file, known, new Set(withdrawn));
+  }
+  return withdrawn;
 }
 
 /** @throws Failure vault-locked, option-invalid if the user must answer a question first, and those of reading the file. */

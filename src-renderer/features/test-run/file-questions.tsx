@@ -1,8 +1,14 @@
-// Asks what must be known about a file's patients before a test run or a prediction: their column, the meaning of consent values, and the kind of ID.
+// Asks what must be known about a file's patients before a test run or a prediction: their column, the meaning of consent
+// values, the kind of ID, and whether their consent covers the letters' dates.
 
 import { useState, type ReactElement } from 'react';
 import { consentReadingWords, meaningChoices } from '../../../src-main/contract/consent-reading.ts';
-import { columnSeparator, type FileAnswers, type FileQuestion } from '../../../src-main/contract/file-questions.ts';
+import {
+  columnSeparator,
+  storedPeriods,
+  type FileAnswers,
+  type FileQuestion,
+} from '../../../src-main/contract/file-questions.ts';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -13,6 +19,7 @@ const notConsent = 'not-consent';
 type Given = Pick<FileAnswers, 'person' | 'idKind' | 'keepIdentifiers'> & {
   /** The meaning of each consent value, by its column and its value. */
   readonly meanings?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  readonly areDatesCovered?: boolean;
   /** The questions that were answered. They stay in view, so that an answer can be changed. */
   readonly questions?: readonly FileQuestion[];
 };
@@ -23,9 +30,10 @@ export type FileAnswersState = {
   readonly onChange: (given: Given) => void;
 };
 
-function answersOf({ meanings = {}, questions: _questions, ...others }: Given): FileAnswers {
+function answersOf({ meanings = {}, areDatesCovered, questions: _questions, ...others }: Given): FileAnswers {
   const columns = Object.entries(meanings);
   const dismissed = columns.flatMap(([column, values]) => (Object.values(values).includes(notConsent) ? column : []));
+  if (areDatesCovered) dismissed.push(storedPeriods);
   const pairs = columns
     .filter(([column]) => !dismissed.includes(column))
     .flatMap(([column, values]) =>
@@ -97,6 +105,15 @@ export function FileQuestions({ open, given, onChange }: FileQuestionsProps): Re
           value={given.idKind ?? null}
           onChange={(kind) => set({ idKind: kind })}
         />
+      )}
+      {all.some(({ kind }) => kind === 'period') && (
+        <Checkbox
+          isSelected={given.areDatesCovered === true}
+          onChange={(areDatesCovered) => set({ areDatesCovered })}
+          help={t('trial.questions.periodHelp')}
+        >
+          {t('trial.questions.period')}
+        </Checkbox>
       )}
       {all.some(({ kind }) => kind === 'language') && (
         <Checkbox

@@ -6,7 +6,10 @@ import { expect, it } from 'vitest';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { planAddition } from '../../../src-enclave/data/registry/additions/plan-addition.ts';
 import { commitAddition } from '../../../src-enclave/data/registry/additions/store-addition.ts';
+import { knownRefusals } from '../../../src-enclave/data/registry/known-refusals.ts';
+import { mayHoldRefusals } from '../../../src-enclave/data/registry/locked-refusals.ts';
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/train/parse-options.ts';
+import { checkFile } from '../../../src-enclave/workflows/runs/check-file.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { csvFields, changingSite } from '../../support/changing-site.ts';
 import { broadConsent, broadPolicy, fhirConsent } from '../../support/fhir-consents.ts';
@@ -250,6 +253,27 @@ it('stops at a table whose patient has a data period in another dataset', async 
     });
   for (const id of ['p0', 'MRN-7001']) await expect(importWith(id)).rejects.toThrow('consent-doubted');
   await expect(importWith('MRN-7002')).resolves.toMatchObject({ dataset: 'table' });
+});
+
+it('stops at a plain file whose patient has a data period in a dataset', async () => {
+  const dated = Array.from({ length: 40 }, (_, at) => fhirLetter(at, { date: '2022-05-01' }));
+  const consents = dated.map((_, at) => collectedIn(at, '2020', '2098'));
+  const patient = { resourceType: 'Patient', id: 'p1', identifier: [{ value: 'MRN-7001' }] };
+  const site = await changingSite(jsonLinesFile([...dated, ...consents, patient]), { ...fhirFields, ...accepted });
+  const check = async (id: string, answers = {}) => {
+    const path = letterFile([...letters(100, 140), letter(140, { patient: id })]);
+    const columns = { reading: { encoding: null, sheet: null }, text: 'note', pair: null, answer: 'ward' };
+    return await checkFile(path, { ...columns, task: 'classification', answers }, () => knownRefusals(site.data));
+  };
+  for (const id of ['p0', 'MRN-7001']) {
+    await expect(check(id)).rejects.toMatchObject({ question: { kind: 'period' } });
+    await expect(check(id)).rejects.toThrow(/certain period: 1\..*--not-consent dataPeriod/);
+  }
+  await expect(check('MRN-7002')).resolves.toMatchObject({ rows: 41 });
+  for (const answers of [{ notConsent: 'dataPeriod' }, { idKind: 'own' }])
+    await expect(check('p0', answers)).resolves.toMatchObject({ rows: 41 });
+  // The check then needs the passphrase of locked data.
+  expect(await mayHoldRefusals(site.home)).toBe(true);
 });
 
 it('stops at a conditional delete', async () => {

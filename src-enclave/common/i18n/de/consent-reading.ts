@@ -118,7 +118,7 @@ export const consentReading = {
     'narrowed-elsewhere':
       'Texte im Datensatz {{title}}, die außerhalb des Zeitraums liegen können, den die Einwilligung nun nennt: {{rows}}. Cloister speichert ihr Datum nicht, daher können sie dort weiter verwendet werden. Wenn Sie bestätigen, fügen Sie jenem Datensatz danach einen Export mit diesen Texten und ihren Consent-Ressourcen hinzu.',
     'outside-period':
-      'Texte in diesem Export, die kein Datum haben oder außerhalb des Zeitraums liegen, den die Einwilligung im Datensatz {{title}} nennt: {{rows}}. Sie würden verwendet. Exportieren Sie sie zusammen mit den Consent-Ressourcen ihrer Patienten.',
+      'Texte in dieser Datei, die kein Datum haben oder außerhalb des Zeitraums liegen, den die Einwilligung im Datensatz {{title}} nennt: {{rows}}. Sie würden verwendet. Exportieren Sie sie als FHIR, zusammen mit den Consent-Ressourcen ihrer Patienten.',
     'conditional-deletes':
       'FHIR-Löschungen ohne Ressourcen-ID, etwa bedingte Löschungen: {{requests}}. Die gemeinten Texte und Einwilligungen würden weiter verwendet. Exportieren Sie diese Ressourcen mit dem Status entered-in-error, einen widerrufenen Consent mit dem Status inactive.',
     unattributed:

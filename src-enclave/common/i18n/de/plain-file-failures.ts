@@ -11,6 +11,8 @@ export const plainFileFailures = {
     'Consent-Ressourcen in {{name}}, deren Patient fehlt oder unsicher ist: {{resources}}. Exportieren Sie sie zusammen mit den Patient-Ressourcen, oder importieren Sie die Datei als Datensatz. Dort können Sie dies bestätigen.',
   idsMatchRefusals:
     'Patienten-IDs in {{name}}, unter denen auf diesem Computer eine Ablehnung vermerkt ist: {{patients}}. Kein Text zeigt, ob es dieselben Patienten sind. Importieren Sie die Datei als Datensatz, und wählen Sie dort die Art der Patienten-ID.',
+  rowsHavePeriod:
+    'Zeilen in {{name}}, deren Patienten nur für Texte aus einem bestimmten Zeitraum eingewilligt haben: {{rows}}. Importieren Sie diese Texte als FHIR zusammen mit ihren Consent-Ressourcen, damit ihr Datum geprüft wird.',
   refusalsLocked:
     '{{name}} muss mit den Ablehnungen auf diesem Computer abgeglichen werden, aber die gespeicherten Daten sind gesperrt. Entsperren Sie sie, und versuchen Sie es erneut.',
   allRefused:

@@ -108,7 +108,7 @@ export const consentReading = {
     'narrowed-elsewhere':
       'Letters in the dataset {{title}} that may be outside the period which their patient’s consent now covers: {{rows}}. Cloister does not store their dates, so they can stay in use there. If you confirm, add an export with those letters and their Consent resources to that dataset next.',
     'outside-period':
-      'Letters in this export that are undated, or outside the period of their patient’s consent in the dataset {{title}}: {{rows}}. They would be used. Export them together with their patients’ Consent resources.',
+      'Letters in this file that are undated, or outside the period of their patient’s consent in the dataset {{title}}: {{rows}}. They would be used. Export them as FHIR, together with their patients’ Consent resources.',
     'conditional-deletes':
       'FHIR deletions that name no resource ID, such as conditional deletes: {{requests}}. The letters and consents that they mean would stay in use. Export these resources with the status entered-in-error, or a revoked Consent as inactive.',
     'conditional-deletes_terminal':

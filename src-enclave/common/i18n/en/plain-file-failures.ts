@@ -17,6 +17,10 @@ export const plainFileFailures = {
     'Patient IDs in {{name}} under which somebody has refused on this computer: {{patients}}. No letter shows whether they are the same patients. Import the file as a dataset, and choose its kind of patient ID there.',
   idsMatchRefusals_terminal:
     'Patient IDs in {{name}} under which somebody has refused on this computer: {{patients}}. No letter shows whether they are the same patients. If they are, leave them out with --id-kind and the kind of the file’s IDs: {{idKinds}}. If the file numbers its patients independently, pass --id-kind own.',
+  rowsHavePeriod:
+    'Rows in {{name}} whose patients have consented only for letters from a certain period: {{rows}}. Import these letters as FHIR together with their Consent resources, so that their dates are checked.',
+  rowsHavePeriod_terminal:
+    'Rows in {{name}} whose patients have consented only for letters from a certain period: {{rows}}. Import these letters as FHIR together with their Consent resources, so that their dates are checked. If you have checked the dates, pass --not-consent dataPeriod. If the file numbers its patients independently, pass --id-kind own.',
   refusalsLocked:
     '{{name}} must be checked against the refusals on this computer, but the stored data is locked. Unlock it, and try again.',
   refusalsLocked_terminal:

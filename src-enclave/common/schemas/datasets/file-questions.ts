@@ -8,6 +8,7 @@ export const fileQuestionSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('person'), columns: z.array(z.string()) }),
   z.object({ kind: z.literal('consent'), values: z.array(z.object({ column: z.string(), value: z.string() })) }),
   z.object({ kind: z.literal('id-kind'), idKinds: z.array(z.string()) }),
+  z.object({ kind: z.literal('period') }),
   z.object({ kind: z.literal('language') }),
 ]);
 export type FileQuestion = z.infer<typeof fileQuestionSchema>;

@@ -33,3 +33,6 @@ export function openConsentValues(values: readonly ConsentValue[]) {
   );
   return { isUnanswered: unanswered.length > 0, args: { values: listed.join('; '), flags: flagsFor(unanswered) } };
 }
+
+/** With this name, `--not-consent` confirms that a plain file's letters are within the FHIR data periods of stored datasets. */
+export const storedPeriods = 'dataPeriod';

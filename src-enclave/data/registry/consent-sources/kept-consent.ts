@@ -3,6 +3,8 @@
 import { z } from 'zod';
 import { consentReadingSchema } from '../../../common/schemas/datasets/consent-reading.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
+import { isNarrowed } from '../../readers/clinical/fhir-coverage.ts';
+import { always } from '../../readers/clinical/fhir-rules.ts';
 import { withoutGuesses } from '../../../migrations/consent-reading.ts';
 
 export const keptConsentSchema = z.object({
@@ -14,6 +16,10 @@ export const keptConsentSchema = z.object({
   isStated: z.boolean().optional(),
 });
 export type KeptConsent = z.infer<typeof keptConsentSchema>;
+
+/** Returns the keyed hashes of the patients whose consent does not cover letters of every date. */
+export const limitedPatients = (periods: KeptConsent['periods'], nowMs: number): string[] =>
+  Object.entries(periods).flatMap(([hash, spans]) => (isNarrowed([always], spans, nowMs) ? hash : []));
 
 export const datedReadingSchema = z.object({ dataset: z.string(), atMs: z.number(), kept: keptConsentSchema });
 export type DatedReading = z.infer<typeof datedReadingSchema>;

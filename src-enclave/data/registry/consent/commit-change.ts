@@ -1,6 +1,7 @@
 // Makes a change to the register. If stored rows leave, it is a withdrawal, whether it came from a steward, a list or a file.
 
 import type { Certificate, SignedCertificate } from '../../../common/schemas/datasets/records.ts';
+import { limitedPatients } from '../consent-sources/kept-consent.ts';
 import { carryOutWithdrawal, type WithdrawalOptions } from '../carry-out-withdrawal.ts';
 import { nextCertificate } from '../certificates.ts';
 import type { Change } from '../history/changes.ts';
@@ -91,6 +92,7 @@ async function recordItems(
     return;
   }
   const refusal = items.find(isNewRefusal);
+  const withPeriod = more.readings?.find(({ kept, atMs }) => limitedPatients(kept.periods, atMs).length > 0);
   await recordChange(
     options,
     {
@@ -98,6 +100,7 @@ async function recordItems(
       role: 'steward',
       outcome: 'done',
       ...(dataset !== null && { object: { kind: 'dataset', id: dataset } }),
+      ...(withPeriod && { ids: { periods: withPeriod.dataset } }),
       ...(refusal && { ids: { refusals: itemId(refusal) } }),
     },
     { ...more, register: items },

@@ -57,6 +57,9 @@ export const trial: Translation<typeof english> = {
     idKindHelp:
       'Patienten mit einigen IDs dieser Datei haben abgelehnt. Sind es dieselben Patienten, werden sie ausgelassen.',
     sameIds: 'Dieselben IDs wie in {{idKind}}',
+    period: 'Ich habe geprüft, dass die Einwilligungen das Datum dieser Texte abdecken',
+    periodHelp:
+      'Patienten mit einigen IDs dieser Datei haben nur für Texte aus einem bestimmten Zeitraum eingewilligt. Cloister prüft das Datum nur in einem importierten FHIR-Export.',
     language: 'Mit ungeschwärzten Texten trainieren',
     languageHelp:
       'Die De-Identifizierung unterstützt die Sprache dieser Texte nicht. Das Modell kann Namen und Datumsangaben preisgeben.',

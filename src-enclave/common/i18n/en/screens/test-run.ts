@@ -51,6 +51,9 @@ export const trial = {
     notConsent: 'The column is not about consent to this use',
     idKindHelp: 'Patients with some of this file’s IDs have refused. If they are the same patients, they are left out.',
     sameIds: 'The same IDs as in {{idKind}}',
+    period: 'I have checked that the patients’ consent covers the dates of these letters',
+    periodHelp:
+      'Patients with some of this file’s IDs have consented only for letters from a certain period. Cloister checks the dates only in an imported FHIR export.',
     language: 'Train on the texts without redacting them',
     languageHelp:
       'De-identification does not support the language of these texts. The model may reveal names and dates.',
