@@ -3,8 +3,8 @@
 // Usage: node tests/bench/private-accuracy.ts DATA_FOLDER [--tasks ade,rqe] [--seeds 1,2,3] [--ways 'train 8;steps 3'] [--rows N] [--keep FILE]
 // With --meanings, training starts from the descriptions below. A task may also be one of the rare ICD-10 codes below, as a binary
 // task; `rare` stands for all of them in turn, and `findings` for one multi-label task with all of them.
-// A way is one of `ways` below, with an ε or without. Each text is read through the frozen encoder once, for all runs; with --keep, for
-// later calls too.
+// A way is one of `ways` below, with an ε or without. Each text is read through the frozen encoder once, for all runs that train only
+// a head; with --keep, for later calls too.
 
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -113,7 +113,7 @@ const columns: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   medical_abstracts: { task: 'classification', text: 'medical_abstract', label: 'condition_label' },
 };
 
-/** Vectors are asked for of the model as training finds it, which is the same in all runs. */
+/** The vectors of the frozen encoder, which are the same in all runs that train only a head. */
 const known =
   values.keep !== undefined && existsSync(values.keep)
     ? z.map(z.string(), z.instanceof(Float32Array)).parse(deserialize(readFileSync(values.keep)))
@@ -121,6 +121,7 @@ const known =
 // oxlint-disable-next-line typescript/unbound-method
 const { vectors, predictor } = ModelSession.prototype;
 ModelSession.prototype.vectors = async function (texts, ...rest) {
+  if (!isLinearProbe(this.definition)) return await vectors.call(this, texts, ...rest);
   const keys = new Map(texts.map((text) => [text, Array.from(text.ids).join()]));
   const missing = [...keys].filter(([, key]) => !known.has(key));
   const read = await vectors.call(
