@@ -224,7 +224,7 @@ describe('a steward', () => {
       4,
       { kind: 'refused', reason: 'dataset-removed', record: null, untilMs: null },
     ]);
-    expect(await printed('dataset', 'show', 'questions')).toContain('removed');
+    expect(await printed('dataset', 'show', 'questions')).toContain('May not be used in pilot: its rows were removed.');
     expect((await cloister(['audit', 'verify'])).exitCode).toBe(0);
   });
 });

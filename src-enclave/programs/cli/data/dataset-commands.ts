@@ -5,7 +5,7 @@ import { assertNever } from '../../../common/base/expect.ts';
 import { coversVersion, duoTerms, splitUnitOf, type DatasetView } from '../../../common/schemas/datasets/dataset.ts';
 import { idColumns } from '../../../common/schemas/datasets/id-column.ts';
 import { rowsOf } from '../../../data/registry/card-facts.ts';
-import { permissionFor } from '../../../data/registry/permission.ts';
+import { describeRefusal, permissionFor } from '../../../data/registry/permission.ts';
 import { datasetView } from '../../../data/registry/dataset-view.ts';
 import { formatBytes, formatCount } from '../../../reports/format.ts';
 import type { Invocation } from '../invocation.ts';
@@ -51,7 +51,7 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
           ...permissions.map(({ study, consent, permission }) =>
             permission.kind === 'permitted'
               ? `May be used in ${study} until ${localDate(permission.untilMs - 1)} (permission ${consent})`
-              : `May not be used in ${study}: ${permission.reason}`,
+              : `May not be used in ${study}: ${describeRefusal(permission)}`,
           ),
           ...(permissions.length === 0 ? ['May not be used in a study yet: this version has no permission.'] : []),
           ...describeMisreading(view),
