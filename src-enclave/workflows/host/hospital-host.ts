@@ -223,7 +223,9 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   /** Sends the result of a request, or a refusal if it fails. The enclave matches the results to its requests by their order. */
   const answered = async (answer: () => Promise<ToEnclave>): Promise<void> => {
     const result = answer().catch(refusalOf);
-    await inOrder(async () => post(await result));
+    const send = async (): Promise<void> => post(await result);
+    // A process that is told to stop abandons its open requests, which may never get a result.
+    await (isStopping ? send() : inOrder(send));
   };
 
   const computed = async (call: number, request: unknown): Promise<void> => {

@@ -48,3 +48,14 @@ it('answers a process in the order of its questions', async () => {
   for (const publicKey of [slow, quick]) say({ kind: 'key-wanted', publicKey });
   await expect.poll(() => told.slice(1)).toMatchObject([{ sealed: slow }, { sealed: quick }]);
 });
+
+it('answers a process that is stopping, although an earlier question stays open', async () => {
+  const [open, last] = ['a'.repeat(64), 'b'.repeat(64)];
+  const { hospital, told, say } = relayWith({
+    grantKey: async (publicKey) => (publicKey === open ? await new Promise<never>(() => {}) : publicKey),
+  });
+  say({ kind: 'key-wanted', publicKey: open });
+  hospital.stop();
+  say({ kind: 'key-wanted', publicKey: last });
+  await expect.poll(() => told).toContainEqual({ kind: 'data-granted', sealed: last });
+});
