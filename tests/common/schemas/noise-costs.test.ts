@@ -16,7 +16,7 @@ import { noiseShare } from '../../../src-enclave/common/schemas/study/contributo
 const run: NoisyRun = { epsilon: 3, task: 'pair', labels: 2, adapter: 'head', mode: 'central', hospitals: 4 };
 
 it('gives the measured cost of DP at the measured size, and more for fewer patients, a smaller ε or per-hospital noise', () => {
-  expect(noiseCost(run, 800)).toBe(18);
+  expect(noiseCost(run, 800)).toBe(19);
   for (const [worse, people] of [
     [run, 300],
     [{ ...run, epsilon: 1 }, 800],
@@ -24,7 +24,7 @@ it('gives the measured cost of DP at the measured size, and more for fewer patie
   ] as const)
     expect(noiseCost(worse, people)).toBeGreaterThan(20);
   // No worse than the commonest answer.
-  expect(noiseCost(run, 1)).toBe(44);
+  expect(noiseCost(run, 1)).toBe(45);
 });
 
 it('gives no cost for an adapter or task that was not measured', () => {

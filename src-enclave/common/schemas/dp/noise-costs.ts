@@ -14,12 +14,15 @@ import { gaussianNoise } from './gaussian-noise.ts';
 
 const measuredEpsilons = [1, 3, 8];
 
-/** The measured accuracies in per cent: `plain` without differential privacy, and `noisy` at each of `measuredEpsilons`. */
+/**
+ * The accuracies in per cent on adverse drug effects, CodiEsp cancer, Symptom2Disease and RQE. `plain` is one run without differential
+ * privacy, and `noisy` has the means of three runs at each of `measuredEpsilons`.
+ */
 const measured = [
-  { isPair: false, labels: 2, people: 1000, commonest: 60, plain: 81.1, noisy: [68.8, 73.3, 74.7] },
-  { isPair: false, labels: 2, people: 500, commonest: 73.8, plain: 90, noisy: [75.5, 82.7, 82.7] },
-  { isPair: false, labels: 24, people: 698, commonest: 4.3, plain: 96.8, noisy: [44.7, 75.8, 84] },
-  { isPair: true, labels: 2, people: 800, commonest: 54.1, plain: 98.2, noisy: [73, 80.3, 82.1] },
+  { isPair: false, labels: 2, people: 1000, commonest: 60, plain: 83, noisy: [68.8, 71.3, 73.7] },
+  { isPair: false, labels: 2, people: 500, commonest: 73.8, plain: 90.4, noisy: [73.1, 79.6, 81.3] },
+  { isPair: false, labels: 24, people: 698, commonest: 4.3, plain: 96.5, noisy: [45.5, 73.7, 84] },
+  { isPair: true, labels: 2, people: 800, commonest: 54.1, plain: 98.8, noisy: [72.5, 80.3, 81.8] },
 ] as const;
 
 /** The minimum useful signal. Below it, runs ended near the majority-class baseline or lost half of their accuracy. */
