@@ -31,7 +31,7 @@ const native = {
 const patient = {
   env,
   // Two at a time share the cores of a slow computer.
-  testTimeout: 240_000,
+  testTimeout: 480_000,
   hookTimeout: 240_000,
   // On a computer with other work, a second is nothing.
   expect: { poll: { timeout: 30_000 } },
