@@ -3,8 +3,7 @@
 
 import { z } from 'zod';
 import { maskingOfReport, maskingSchema } from '../../common/schemas/datasets/masking.ts';
-import { shortHash } from '../../security/storage/person-key.ts';
-import { keptConsent, limitedPatients } from './consent-sources/kept-consent.ts';
+import { keptConsent, limitedIds } from './consent-sources/kept-consent.ts';
 import { knownPatients } from './consent/known-patients.ts';
 import { packHashes, registerItemSchema } from './consent/register-content.ts';
 import { ownHashes } from './consent/row-gate.ts';
@@ -37,10 +36,9 @@ export type ReadRefusals = () => Promise<StoredRefusals>;
 export async function knownRefusals(store: Pick<Stores, 'vault' | 'datasets'>): Promise<KnownRefusals | null> {
   const current = store.datasets.consent;
   const { register } = current;
-  const withPeriod = store.datasets.names().flatMap((dataset) => {
-    const limited = limitedPatients(keptConsent(store.vault, dataset).periods, Date.now());
-    return limited.flatMap((hash) => current.gateOf(dataset).knownAs([shortHash(hash)]));
-  });
+  const withPeriod = store.datasets
+    .names()
+    .flatMap((dataset) => limitedIds(current, dataset, keptConsent(store.vault, dataset).periods, Date.now()));
   if (withPeriod.length === 0 && !register.entries.some(({ decision }) => decision === 'refused')) return null;
   const imports = (await knownPatients(store)).map(({ dataset, card, marks }) => {
     const gate = current.gateOf(dataset);

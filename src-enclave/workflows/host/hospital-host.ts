@@ -224,7 +224,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   const answered = async (answer: () => Promise<ToEnclave>): Promise<void> => {
     const result = answer().catch(refusalOf);
     const send = async (): Promise<void> => post(await result);
-    // A process that is told to stop abandons its open requests, which may never get a result.
+    // A stopping process abandons its pending requests, which may never get a result.
     await (isStopping ? send() : inOrder(send));
   };
 

@@ -2,9 +2,11 @@
 
 import { z } from 'zod';
 import { consentReadingSchema } from '../../../common/schemas/datasets/consent-reading.ts';
+import { shortHash } from '../../../security/storage/person-key.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import { isNarrowed } from '../../readers/clinical/fhir-coverage.ts';
 import { always } from '../../readers/clinical/fhir-rules.ts';
+import type { RowGate } from '../consent/row-gate.ts';
 import { withoutGuesses } from '../../../migrations/consent-reading.ts';
 
 export const keptConsentSchema = z.object({
@@ -20,6 +22,19 @@ export type KeptConsent = z.infer<typeof keptConsentSchema>;
 /** Returns the keyed hashes of the patients whose consent does not cover letters of every date. */
 export const limitedPatients = (periods: KeptConsent['periods'], nowMs: number): string[] =>
   Object.entries(periods).flatMap(([hash, spans]) => (isNarrowed([always], spans, nowMs) ? hash : []));
+
+/** Returns the hashes of all IDs and identifiers of a dataset's `limitedPatients`. */
+export function limitedIds(
+  consent: { gateOf(dataset: string): RowGate },
+  dataset: string,
+  periods: KeptConsent['periods'],
+  nowMs: number,
+): number[] {
+  const limited = limitedPatients(periods, nowMs);
+  if (limited.length === 0) return [];
+  const gate = consent.gateOf(dataset);
+  return limited.flatMap((hash) => gate.knownAs([shortHash(hash)]));
+}
 
 export const datedReadingSchema = z.object({ dataset: z.string(), atMs: z.number(), kept: keptConsentSchema });
 export type DatedReading = z.infer<typeof datedReadingSchema>;

@@ -10,7 +10,7 @@ import { readableMarks } from '../consent/known-patients.ts';
 import { ownHashes } from '../consent/row-gate.ts';
 import { tableVersions } from '../versions/earlier-imports.ts';
 import type { AppliedReading } from './apply-reading.ts';
-import { keptConsent, limitedPatients } from './kept-consent.ts';
+import { keptConsent, limitedIds } from './kept-consent.ts';
 import type { ConsentScan } from './scan-consent.ts';
 
 /** Other questions about the same letters are left out, because they get the file themselves. */
@@ -43,10 +43,8 @@ async function uncoveredRows(
 
 /** Returns a table's rows whose patients have a period in another dataset, under any of their IDs. */
 function undatedRows(store: Registry, { card, periods }: OtherPeriods[number], scan: ConsentScan, nowMs: number) {
-  const limited = limitedPatients(periods, nowMs);
-  if (limited.length === 0) return [];
-  const gate = store.datasets.consent.gateOf(card.dataset);
-  const hashes = new Set(limited.flatMap((hash) => gate.knownAs([shortHash(hash)])));
+  const hashes = new Set(limitedIds(store.datasets.consent, card.dataset, periods, nowMs));
+  if (hashes.size === 0) return [];
   return [...scan.letters].flatMap(([row, id]) => {
     const patient = scan.patients.get(id);
     return patient && ownHashes(patient).some((hash) => hashes.has(hash)) ? row : [];
